@@ -38,11 +38,11 @@ public sealed class FailingRun
     /// <param name="file">The name of the program's file.</param>
     /// <param name="text">Its text.</param>
     /// <returns>
-    /// The trace, as <c>mommie replay</c> accepts it; null where the deployment was broken: that is no step of the program.
+    /// The trace, as <c>mommie replay</c> accepts it; null where the deployment or a duty was broken: that is no step of the program.
     /// </returns>
     public string? Trace(string file, string text)
     {
-        if (Violation.Kind == "deployment")
+        if (!Violation.IsOfProgram)
         {
             return null;
         }

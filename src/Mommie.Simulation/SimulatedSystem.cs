@@ -54,6 +54,9 @@ public sealed class SimulatedSystem
         sayings = new(() => Rehearsal.Sayings(this));
     }
 
+    /// <summary>Whether honest nodes keep logs, fail and start again; null where they do in one run of four.</summary>
+    public LogMode? LogMode { get; init; }
+
     /// <summary>The INVARIANTs that cannot be looked at.</summary>
     public IReadOnlyList<string> NotChecked =>
         [.. Invariants.Where(i => IsAsked(i) && i.Holds is null).Select(i => i.Name)];

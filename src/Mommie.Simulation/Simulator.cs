@@ -32,6 +32,7 @@ public static class Simulator
                 Runs = result.Runs + 1,
                 Steps = result.Steps + Math.Max(run.Steps, 1),
                 Firings = result.Firings + run.Firings,
+                Restarts = result.Restarts + run.Restarts,
                 Attacked = result.Attacked + (run.IsAttacked ? 1 : 0),
             };
             progress(result.Steps);
@@ -52,7 +53,7 @@ public static class Simulator
         CancellationToken cancel
     )
     {
-        if (violation.Kind == "deployment")
+        if (!violation.IsOfProgram)
         {
             return new(system, run, [], seed, violation);
         }
@@ -74,6 +75,9 @@ public sealed record SimulationResult
 
     /// <summary>How many transitions of honest nodes fired.</summary>
     public long Firings { get; init; }
+
+    /// <summary>How often a node has gone on from its log.</summary>
+    public long Restarts { get; init; }
 
     /// <summary>In how many runs somebody forged.</summary>
     public long Attacked { get; init; }

@@ -4,6 +4,7 @@ using Mommie.Cli.Rendering;
 using Mommie.Cli.Running;
 using Mommie.Cli.Running.Loads;
 using Mommie.Cli.Running.Programs;
+using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
 using Mommie.Simulation;
@@ -16,12 +17,14 @@ namespace Mommie.Cli.Simulating;
 /// <param name="Calls">The file of calls; null for the one beside the program, if there is one.</param>
 /// <param name="Checks">The INVARIANTs to look at; none for all; null for none.</param>
 /// <param name="Trace">Where the run that goes wrong is written; null where it is not.</param>
+/// <param name="LogMode">Whether nodes keep logs and start again; null where the seed says.</param>
 internal sealed record SimulationOptions(
     long Seed,
     long Steps,
     string? Calls,
     IReadOnlyList<string>? Checks,
-    string? Trace
+    string? Trace,
+    LogMode? LogMode
 );
 
 /// <summary>From a program and its plan to simulated runs and a report.</summary>
@@ -96,7 +99,7 @@ internal sealed class SimulationRunner(Session session, ProgressLine progress)
                     .Select(s => (s.Step.Principal, s.Step.Text)),
             ]
         );
-        var system = SystemOf(program, plan, callers, options.Checks);
+        var system = SystemOf(program, plan, callers, options);
         var result = Simulator.Run(
             system,
             options.Seed,
@@ -134,16 +137,11 @@ internal sealed class SimulationRunner(Session session, ProgressLine progress)
         return (report, trace);
     }
 
-    private static SimulatedSystem SystemOf(
-        NodeProgram program,
-        Plan plan,
-        Callers callers,
-        IReadOnlyList<string>? checks
-    )
+    private static SimulatedSystem SystemOf(NodeProgram program, Plan plan, Callers callers, SimulationOptions options)
     {
         try
         {
-            return new(program, plan, callers, checks);
+            return new(program, plan, callers, options.Checks) { LogMode = options.LogMode };
         }
         catch (SettingException e)
         {
@@ -165,20 +163,18 @@ internal sealed class SimulationRunner(Session session, ProgressLine progress)
         var line = failure.Violation.Line;
         var span = line == 0 ? SourceSpan.WholeFile(source.Path) : new SourceSpan(source.Path, line, 1, line, 1);
         var where = $"step {failure.Step} of the run with seed {failure.Seed}";
-        return failure.Violation.Kind == "deployment"
-            ? Diagnostic.Create(
-                "MOM6022",
-                Severity.Error,
-                span,
-                $"{failure.Violation.Message}: {where}",
-                $"--seed {failure.Seed} makes the same run. `mommie verify` says which line is to blame, and what would mend it."
-            )
-            : Diagnostic.Create(
-                "MOM6021",
-                Severity.Error,
-                span,
-                $"{failure.Violation.Message} in {where}",
-                $"--seed {failure.Seed} makes the same run; --trace FILE writes a short form of it."
-            );
+        var (code, joint, mend) = failure.Violation.Kind switch
+        {
+            "deployment" => ("MOM6022", ":", ". `mommie verify` says which line is to blame, and what would mend it."),
+            "duty" => ("MOM6023", ":", ". The runtime is to blame: report it with program, deployment and seed."),
+            _ => ("MOM6021", " in", "; --trace FILE writes a short form of it."),
+        };
+        return Diagnostic.Create(
+            code,
+            Severity.Error,
+            span,
+            $"{failure.Violation.Message}{joint} {where}",
+            $"--seed {failure.Seed} makes the same run{mend}"
+        );
     }
 }

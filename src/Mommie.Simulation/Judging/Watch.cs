@@ -5,16 +5,19 @@ namespace Mommie.Simulation;
 
 /// <summary>What went wrong in a run.</summary>
 /// <param name="Kind">
-/// <c>invariant</c>, <c>evaluation</c> (it has no value), <c>assertion</c>, or <c>deployment</c>: a statement does not mean what it
-/// means in the program.
+/// <c>invariant</c>, <c>evaluation</c> (it has no value), <c>assertion</c>; <c>deployment</c>: a statement does not mean what it
+/// means in the program; <c>duty</c>: a node does not do what proofs leave to the runtime.
 /// </param>
-/// <param name="Name">The INVARIANT; of an assertion, nothing; of a deployment, the code of the obligation that is broken.</param>
+/// <param name="Name">The INVARIANT; of an assertion, nothing; of a deployment, the code of the obligation that is broken; the duty.</param>
 /// <param name="Line">Its line in the program; 0 where that is not known.</param>
 /// <param name="Message">What is wrong.</param>
 public sealed record Violation(string Kind, string Name, int Line, string Message)
 {
     /// <summary>How it came to that, where it was not the program's doing.</summary>
     public IReadOnlyList<string> Attack { get; init; } = [];
+
+    /// <summary>Whether steps of the program lead to it, so that it has a trace.</summary>
+    internal bool IsOfProgram => Kind is not ("deployment" or "duty");
 
     /// <summary>Whether it is the same thing, though perhaps of other values.</summary>
     internal bool IsLike(Violation? other) => other is not null && (Kind, Name) == (other.Kind, other.Name);
@@ -66,6 +69,9 @@ internal sealed class Watch : INodeWitness
 
     /// <summary>A node had to stop.</summary>
     internal void Stopped(Exception cause) => Violation ??= new("assertion", "", 0, cause.Message);
+
+    /// <summary>A node does not keep a duty of the runtime.</summary>
+    internal void Broken(string duty, string how) => Violation ??= new("duty", duty, 0, $"{duty} is broken, for {how}");
 
     /// <inheritdoc/>
     public void Fired(NodeFiring firing)

@@ -19,6 +19,7 @@ internal sealed class Line
     private (TimeSpan First, TimeSpan Second) heldUntil;
     private int told;
     private bool isCalm;
+    private bool isIdle;
 
     internal Line(Scheduler scheduler, Weather weather, Dice dice, Seat first, Seat second)
     {
@@ -28,6 +29,8 @@ internal sealed class Line
         ends = (first, second);
         latency = dice.Between(weather.Latency / 3, weather.Latency * 3);
         scheduler.After(latency, Connect);
+        first.Restarted += Resume;
+        second.Restarted += Resume;
     }
 
     /// <summary>Whether it leads from some nodes to others.</summary>
@@ -114,10 +117,20 @@ internal sealed class Line
         );
     }
 
+    private void Resume()
+    {
+        if (isIdle)
+        {
+            isIdle = false;
+            scheduler.After(isCalm ? Weather.Usual : latency, Connect);
+        }
+    }
+
     private void Connect()
     {
         if (ends.First.Loop.IsStopped || ends.Second.Loop.IsStopped)
         {
+            isIdle = true;
             return;
         }
 
@@ -140,7 +153,7 @@ internal sealed class Line
     private void Tell(SimulatedLink end)
     {
         var seat = end == link!.Value.First ? ends.First : ends.Second;
-        if (!seat.Loop.IsStopped)
+        if (!end.IsOrphan)
         {
             seat.Node.Disconnected(end);
         }

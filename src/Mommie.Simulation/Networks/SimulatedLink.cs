@@ -6,6 +6,11 @@ namespace Mommie.Simulation;
 /// <summary>One end of a link that exists in memory alone.</summary>
 internal sealed class SimulatedLink(Seat seat, Peer peer, HostLimits limits, Line line) : Link(seat.Loop, peer, limits)
 {
+    private readonly NodeLoop loop = seat.Loop;
+
+    /// <summary>Whether the process that had this end has ended.</summary>
+    internal bool IsOrphan => loop.IsStopped;
+
     /// <summary>The other end.</summary>
     internal SimulatedLink? Other { get; set; }
 
@@ -37,7 +42,7 @@ internal sealed class SimulatedLink(Seat seat, Peer peer, HostLimits limits, Lin
     /// <summary>Something has come from the other end.</summary>
     internal void Arrive(ReadOnlyMemory<byte> piece)
     {
-        if (Closed is null && !seat.Loop.IsStopped)
+        if (Closed is null && !IsOrphan)
         {
             seat.Hears?.Invoke(Peer.Principal);
             Take(piece.Span, seat.Node);

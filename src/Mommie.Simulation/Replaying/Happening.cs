@@ -12,24 +12,58 @@ namespace Mommie.Simulation;
 /// <param name="IsCited">Whether it came as evidence.</param>
 /// <param name="Call">A call of its application.</param>
 /// <param name="Time">The time of its turn.</param>
-internal sealed record Happening(Principal Node, WireStatement? Statement, bool IsCited, NodeCall? Call, TimeSpan Time);
+internal sealed record Happening(Principal Node, WireStatement? Statement, bool IsCited, NodeCall? Call, TimeSpan Time)
+{
+    /// <summary>Whether the node kept the statement, and did not hold it before.</summary>
+    internal bool IsNew { get; init; }
+
+    /// <summary>Gives it to a core.</summary>
+    /// <returns>Whether the core was given something new, or fired.</returns>
+    internal bool Give(INodeCore core, Watch watch)
+    {
+        if (Statement is not null)
+        {
+            return core.Deliver(Statement, IsCited) == Intake.Held;
+        }
+
+        if (Call is not null)
+        {
+            core.Call(Call);
+            return true;
+        }
+
+        var before = watch.Firings;
+        try
+        {
+            core.Advance(Time);
+            core.Run();
+        }
+        catch (NodeStoppedException e)
+        {
+            watch.Stopped(e);
+        }
+
+        return watch.Violation is not null || watch.Firings > before;
+    }
+}
 
 /// <summary>A core that writes down what it is given.</summary>
-internal sealed class TapedCore(INodeCore core, List<Happening> tape) : CoreAround(core)
+internal sealed class TapedCore(INodeCore core, Action<Happening> tape) : CoreAround(core)
 {
     private TimeSpan now;
 
     /// <inheritdoc/>
     public override Intake Deliver(WireStatement statement, bool cited)
     {
-        tape.Add(new(Me, statement, cited, null, default));
-        return base.Deliver(statement, cited);
+        var intake = base.Deliver(statement, cited);
+        tape(new(Me, statement, cited, null, default) { IsNew = intake == Intake.Held });
+        return intake;
     }
 
     /// <inheritdoc/>
     public override void Call(NodeCall call)
     {
-        tape.Add(new(Me, null, false, call, default));
+        tape(new(Me, null, false, call, default));
         base.Call(call);
     }
 
@@ -43,7 +77,7 @@ internal sealed class TapedCore(INodeCore core, List<Happening> tape) : CoreArou
     /// <inheritdoc/>
     public override bool Run()
     {
-        tape.Add(new(Me, null, false, null, now));
+        tape(new(Me, null, false, null, now));
         return base.Run();
     }
 }

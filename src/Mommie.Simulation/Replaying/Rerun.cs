@@ -52,7 +52,7 @@ internal sealed class Rerun
         var useful = new List<Happening>();
         for (var i = 0; Violation is null && i < tape.Count; i++)
         {
-            if (Give(tape[i]))
+            if (CanHappen(tape[i]) && tape[i].Give(nodes[tape[i].Node], watch))
             {
                 useful.Add(tape[i]);
             }
@@ -61,39 +61,10 @@ internal sealed class Rerun
         return useful;
     }
 
-    // Whether the node was given something new, or fired.
-    private bool Give(Happening happening)
-    {
-        var node = nodes[happening.Node];
-        if (happening.Statement is { } statement)
-        {
-            return (faults.Lying.Contains(statement.Issuer) || published.Contains(statement))
-                && node.Deliver(statement, happening.IsCited) == Intake.Held;
-        }
-
-        if (happening.Call is { } call)
-        {
-            node.Call(call);
-            return true;
-        }
-
-        var before = watch.Firings;
-        Turn(node, happening.Time);
-        return Violation is not null || watch.Firings > before;
-    }
-
-    private void Turn(INodeCore node, TimeSpan time)
-    {
-        try
-        {
-            node.Advance(time);
-            node.Run();
-        }
-        catch (NodeStoppedException e)
-        {
-            watch.Stopped(e);
-        }
-    }
+    private bool CanHappen(Happening happening) =>
+        happening.Statement is not { } statement
+        || faults.Lying.Contains(statement.Issuer)
+        || published.Contains(statement);
 
     private sealed class Host(HashSet<WireStatement> published) : INodeHost
     {

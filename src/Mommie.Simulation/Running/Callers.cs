@@ -32,7 +32,8 @@ internal sealed class Caller
             )
             {
                 var input = system.Program.Roles.Single(r => r.Name == role).Inputs[0].Name;
-                seat.Node.Output = _ => Later(() => Call(seat, input));
+                seat.Output += _ => Later(() => Call(seat, input));
+                seat.Restarted += () => Later(() => Call(seat, input));
                 Later(() => Call(seat, input));
             }
 

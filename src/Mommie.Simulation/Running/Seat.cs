@@ -1,8 +1,10 @@
+using System.Diagnostics.CodeAnalysis;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Hosting.Nodes;
 using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Nodes;
 
 namespace Mommie.Simulation;
 
@@ -12,27 +14,39 @@ namespace Mommie.Simulation;
 /// </summary>
 internal sealed class Seat
 {
-    private readonly HostLimits limits;
     private readonly Plan plan;
     private readonly Identity identity;
     private readonly Guid incarnation;
+    private readonly Func<NodeLoop> newLoop;
+    private readonly Func<NodeLoop, NodeSetup> newSetup;
+    private HostLimits limits;
 
-    internal Seat(Plan plan, NodeSetup setup, NodeLoop loop, int face, Guid incarnation)
+    /// <summary>Makes a node. Each start of it has a loop and a setup of its own.</summary>
+    internal Seat(Plan plan, Func<NodeLoop, NodeSetup> newSetup, Func<NodeLoop> newLoop, int face, Guid incarnation)
     {
-        this.incarnation = incarnation;
-        limits = setup.Limits;
-        this.plan = plan;
-        Loop = loop;
+        (this.plan, this.newSetup, this.newLoop, this.incarnation) = (plan, newSetup, newLoop, incarnation);
         Face = face;
-        identity = new(plan, setup.Self);
-        Node = new(setup, loop, (_, _) => new SimulatedNetwork(this));
+        Make();
+        identity = new(plan, Me);
     }
 
-    /// <summary>The node.</summary>
-    internal Node Node { get; }
+    /// <summary>The node notifies its application.</summary>
+    internal event Action<NodeCall>? Output;
+
+    /// <summary>The node had to stop.</summary>
+    internal event Action<Exception>? Failed;
+
+    /// <summary>The node has started again.</summary>
+    internal event Action? Restarted;
+
+    /// <summary>The node, as it was started last.</summary>
+    internal Node Node { get; private set; }
 
     /// <summary>What gives it its turns.</summary>
-    internal NodeLoop Loop { get; }
+    internal NodeLoop Loop { get; private set; }
+
+    /// <summary>Whether it has stopped for good.</summary>
+    internal bool IsGone { get; private set; }
 
     /// <summary>The number among the nodes of a liar; 0 for honest ones.</summary>
     internal int Face { get; }
@@ -71,11 +85,48 @@ internal sealed class Seat
     /// <summary>Takes who is speaking to it.</summary>
     internal Action<Principal>? Hears { get; init; }
 
-    /// <summary>The node stops without a word.</summary>
+    /// <summary>The node stops for good, without a word.</summary>
     internal void Stop()
     {
-        Loop.IsStopped = true;
-        Node.Stop();
-        Node.Release();
+        IsGone = true;
+        Kill();
+    }
+
+    /// <summary>The node's process ends.</summary>
+    internal void Kill()
+    {
+        if (!Loop.IsStopped)
+        {
+            Loop.IsStopped = true;
+            Node.Stop();
+            Node.Release();
+        }
+    }
+
+    /// <summary>The node starts again, with nothing but its log.</summary>
+    internal void Restart()
+    {
+        Make();
+        Node.Start();
+        Restarted?.Invoke();
+    }
+
+    [MemberNotNull(nameof(Node), nameof(Loop), nameof(limits))]
+    private void Make()
+    {
+        var loop = newLoop();
+        var setup = newSetup(loop);
+        (Loop, limits) = (loop, setup.Limits);
+        Node = new(setup, loop, (_, _) => new SimulatedNetwork(this))
+        {
+            Output = output => Output?.Invoke(output),
+            Stopped = cause =>
+            {
+                if (cause is not null)
+                {
+                    Failed?.Invoke(cause);
+                }
+            },
+        };
     }
 }

@@ -34,7 +34,9 @@ internal sealed class SimulatedRun
     private readonly List<Seat> seats = [];
     private readonly List<INodeCore> honest = [];
     private readonly List<Lies> liars = [];
+    private readonly List<Machine> machines = [];
     private readonly Troubles troubles;
+    private readonly Outages outages;
     private readonly Partitions partitions;
     private readonly TimeSpan patience;
     private readonly TimeSpan rest;
@@ -65,10 +67,25 @@ internal sealed class SimulatedRun
         patience = (weather.LongestDelay * 3) + TimeSpan.FromSeconds(1);
         // As many steps in short runs as in long ones.
         Length = ShortestLength << BitOperations.TrailingZeroCount(dice.Next() | LongestLength);
+        var hasLogs =
+            rehearsed is null && (system.LogMode is { } mode ? mode == LogMode.Group : dice.Other(0).Next(4) == 0);
         var number = 10;
         foreach (var principal in system.Everybody)
         {
-            Place(principal, dice.Other(number++));
+            var own = dice.Other(number++);
+            if (Faults.Lying.Contains(principal))
+            {
+                PlaceLiar(principal, own);
+            }
+            else if (hasLogs)
+            {
+                PlaceWithLog(principal, weather, own);
+            }
+            else
+            {
+                var program = new SimulatedProgram(system.Program, Watched);
+                Place(_ => SetupOf(principal, program, NotaryOf(principal)), 0, own).Failed += watch.Stopped;
+            }
         }
 
         foreach (var seat in seats)
@@ -85,6 +102,7 @@ internal sealed class SimulatedRun
         watch.LookAtAll();
         var lines = Lines(weather, dice.Other(4));
         troubles = new(scheduler, weather, dice.Other(3), seats, lines, Faults.Stopping);
+        outages = new(scheduler, weather, dice.Other(0).Other(1), machines, Faults);
         partitions = new(scheduler, weather, dice.Other(9), seats, lines);
         watch.Other = rehearsed is null ? partitions : null;
         _ = new Caller(system, scheduler, dice.Other(5), weather, seats);
@@ -108,6 +126,9 @@ internal sealed class SimulatedRun
 
     /// <summary>How many transitions of honest nodes have fired.</summary>
     internal long Firings => watch.Firings;
+
+    /// <summary>How often a node has gone on from its log.</summary>
+    internal int Restarts => machines.Sum(m => m.Restarts);
 
     /// <summary>All that honest nodes were given.</summary>
     internal List<Happening> Tape { get; } = [];
@@ -147,6 +168,7 @@ internal sealed class SimulatedRun
     {
         isSettling = true;
         troubles.End();
+        outages.End();
         var living = seats.Where(s => !s.Loop.IsStopped && !Faults.Lying.Contains(s.Me)).Select(s => s.Me).ToHashSet();
         statements.StopPublishing();
         var (end, last) = (scheduler.Now + (rest * 3), Steps + MostStepsOfDelivery);
@@ -225,45 +247,47 @@ internal sealed class SimulatedRun
         }
 
         troubles.Step();
+        outages.Step();
     }
 
-    private void Place(Principal me, Dice dice)
+    // A core that the INVARIANTs are about.
+    private INodeCore Watched(Func<INodeHost, INodeCore> create, INodeHost host)
     {
-        if (!Faults.Lying.Contains(me))
-        {
-            var program = new SimulatedProgram(
-                system.Program,
-                (create, host) =>
-                {
-                    var core = create(new WatchedHost(host, statements));
-                    ((NodeCore)core).Witness = watch;
-                    honest.Add(core);
-                    return new TapedCore(core, Tape);
-                }
-            );
-            var seat = Place(
-                me,
-                program,
-                notaries[me] = new(
-                    new(plan, system.Program.RecordTypes, me.Name, system.Keys.Of(me.Name)),
-                    me,
-                    statements,
-                    overheard,
-                    codec
-                ),
-                0,
-                dice
-            );
-            seat.Node.Stopped = cause =>
-            {
-                if (cause is not null)
-                {
-                    watch.Stopped(cause);
-                }
-            };
-            return;
-        }
+        var core = create(new WatchedHost(host, statements));
+        ((NodeCore)core).Witness = watch;
+        honest.Add(core);
+        return new TapedCore(core, Tape.Add);
+    }
 
+    private WatchedNotary NotaryOf(Principal me) =>
+        notaries[me] = new(
+            new(plan, system.Program.RecordTypes, me.Name, system.Keys.Of(me.Name)),
+            me,
+            statements,
+            overheard,
+            codec
+        );
+
+    private void PlaceWithLog(Principal me, Weather weather, Dice dice)
+    {
+        var watched = SetupOf(me, new SimulatedProgram(system.Program, Watched), null!);
+        var shadow = new Shadow(watched.CreateCore, watch, statements);
+        var program = new SimulatedProgram(system.Program, (create, host) => shadow.Follow(create(host)));
+        var machine = new Machine(me.Name, shadow, scheduler, weather, dice.Other(1));
+        machine.Seat = Place(loop => SetupOf(me, program, NotaryOf(me)) with { Log = machine.OpenLog(loop) }, 0, dice);
+        machine.Seat.Output += shadow.Told;
+        machine.Seat.Failed += cause =>
+        {
+            if (!machine.Stopped(cause))
+            {
+                watch.Stopped(cause);
+            }
+        };
+        machines.Add(machine);
+    }
+
+    private void PlaceLiar(Principal me, Dice dice)
+    {
         var lies = new Lies(me, judge, system, dice.Other(100));
         liars.Add(lies);
         var faces = lies.IsSteady ? 1 : 1 + dice.Next(2);
@@ -275,13 +299,12 @@ internal sealed class SimulatedRun
                 (create, host) => new LyingCore(create(host), host, lies, own)
             );
             var notary = new Notary(system.Plan, system.Program.RecordTypes, me.Name, system.Keys.Of(me.Name));
-            Place(me, program, new LyingNotary(notary, lies), face, own);
+            Place(_ => SetupOf(me, program, new LyingNotary(notary, lies)), face, own);
         }
     }
 
-    private Seat Place(Principal me, NodeProgram program, INotary notary, int face, Dice dice)
-    {
-        var setup = new NodeSetup
+    private NodeSetup SetupOf(Principal me, NodeProgram program, INotary notary) =>
+        new()
         {
             Plan = system.Plan,
             Program = program,
@@ -290,9 +313,12 @@ internal sealed class SimulatedRun
             Application = judge.NewApplication(notes),
             AllowUnproved = true,
         };
+
+    private Seat Place(Func<NodeLoop, NodeSetup> setup, int face, Dice dice)
+    {
         var incarnation = new byte[16];
         BitConverter.TryWriteBytes(incarnation, dice.Next());
-        var seat = new Seat(system.Plan, setup, new(scheduler, dice, Turned), face, new(incarnation))
+        var seat = new Seat(system.Plan, setup, () => new(scheduler, dice, Turned), face, new(incarnation))
         {
             Hears = sender => statements.Sender = sender,
         };

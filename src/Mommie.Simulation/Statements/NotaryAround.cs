@@ -35,6 +35,13 @@ internal abstract class NotaryAround(Notary notary) : INotary, IDisposable
         notary.Open(message, channel, opened);
 
     /// <inheritdoc/>
+    public virtual string? Recall(
+        ReadOnlySpan<byte> message,
+        Principal? channel,
+        ICollection<OpenedStatement> opened
+    ) => notary.Recall(message, channel, opened);
+
+    /// <inheritdoc/>
     public virtual void Forget(WireStatement statement) => notary.Forget(statement);
 
     /// <inheritdoc/>

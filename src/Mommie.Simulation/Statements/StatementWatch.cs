@@ -17,6 +17,7 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
     private readonly Dictionary<WireStatement, IReadOnlyList<WireStatement>> published = [];
     private readonly HashSet<(WireStatement, Principal)> believed = [];
     private readonly Dictionary<(WireStatement Statement, Principal Verifier), string?> owed = [];
+    private readonly HashSet<WireStatement> retired = [];
     private readonly StatementNames names = new(system, judge);
     private bool isOver;
     private readonly int attestation = system.Program.RecordTypes.Count;
@@ -37,6 +38,7 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
     internal void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing)
     {
         published[statement] = citing;
+        retired.Remove(statement);
         if (isOver)
         {
             return;
@@ -57,9 +59,20 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
     /// <summary>An honest node needs a statement of its own no more: nobody is owed it.</summary>
     internal void Retire(WireStatement statement)
     {
+        retired.Add(statement);
         foreach (var verifier in statement.Verifiers)
         {
             owed.Remove((statement, verifier));
+        }
+    }
+
+    /// <summary>An honest node has crashed: it believes nothing until it plays its log, and is owed again what is not in there.</summary>
+    internal void Lose(Principal me, IEnumerable<WireStatement> lost)
+    {
+        believed.RemoveWhere(b => b.Item2 == me);
+        foreach (var statement in lost.Where(s => IsPublished(s) && !retired.Contains(s) && s.Verifiers.Contains(me)))
+        {
+            owed.TryAdd((statement, me), null);
         }
     }
 

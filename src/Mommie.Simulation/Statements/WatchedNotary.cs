@@ -54,6 +54,18 @@ internal sealed class WatchedNotary(
     }
 
     /// <inheritdoc/>
+    public override string? Recall(ReadOnlySpan<byte> message, Principal? channel, ICollection<OpenedStatement> opened)
+    {
+        var refusal = base.Recall(message, channel, opened);
+        foreach (var item in opened)
+        {
+            watch.Believe(me, item.Statement, item.Cited);
+        }
+
+        return refusal;
+    }
+
+    /// <inheritdoc/>
     public override void Forget(WireStatement statement)
     {
         watch.Forget(me, statement);

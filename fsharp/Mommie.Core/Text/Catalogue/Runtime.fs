@@ -85,4 +85,10 @@ let entries: CatalogueEntry list =
             "Honest nodes were made to believe what nobody had published, or never believe what was. The message names the obligation that the deployment breaks, and the steps say how it was done. `mommie verify` proves or refutes the same for every run."
             "mommie simulate PrimaryBackupByzantine.mommie --deployment refuted/plain.deploy --allow-unproved"
             "simulation.md, What an attacker can do"
+        entry
+            "MOM6023"
+            "a simulated node does not go on where it was"
+            "A node that starts again from its log differs from one that never failed, does not start though its log is whole, or tells its application what is not on disk. That breaks the duty DURABLE. It is a fault of the runtime, not of the program or the deployment."
+            "mommie simulate Pbft.mommie --deployment mixed.deploy --log-mode group"
+            "simulation.md, Nodes that start again"
     ]

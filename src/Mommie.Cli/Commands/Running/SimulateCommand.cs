@@ -4,6 +4,7 @@ using Mommie.Cli.Rendering;
 using Mommie.Cli.Running;
 using Mommie.Cli.Running.Loads;
 using Mommie.Cli.Simulating;
+using Mommie.Runtime.Hosting;
 
 namespace Mommie.Cli.Commands;
 
@@ -57,6 +58,12 @@ internal static class SimulateCommand
             Description = "Write the run that goes wrong, made short, for trace and replay",
             HelpName = "FILE",
         };
+        var logMode = new Option<LogMode?>("--log-mode")
+        {
+            Description =
+                "group: nodes keep logs, fail and start again from them; none: they keep none (default: group in one run of four)",
+            HelpName = "MODE",
+        };
         var command = new Command(
             "simulate",
             "Run the nodes of a deployment in one thread, with time, faults and liars that a seed decides"
@@ -70,6 +77,7 @@ internal static class SimulateCommand
         command.Add(calls);
         command.Add(checks);
         command.Add(noInvariants);
+        command.Add(logMode);
         command.Add(trace);
         command.SetAction(parse =>
             session.Run(
@@ -86,7 +94,8 @@ internal static class SimulateCommand
                             parse.GetValue(steps),
                             parse.GetValue(calls),
                             parse.GetValue(noInvariants) ? null : parse.GetRequiredValue(checks),
-                            parse.GetValue(trace)
+                            parse.GetValue(trace),
+                            parse.GetValue(logMode)
                         )
                     )
             )

@@ -16,6 +16,7 @@ internal static class SimulationJson
         json.WriteNumber("runs", report.Result.Runs);
         json.WriteNumber("steps", report.Result.Steps);
         json.WriteNumber("firings", report.Result.Firings);
+        json.WriteNumber("restarts", report.Result.Restarts);
         JsonRenderer.Strings(json, "checked", report.Checked);
         JsonRenderer.Strings(json, "notChecked", report.NotChecked);
         if (report.Result.Failure is not { } failure)

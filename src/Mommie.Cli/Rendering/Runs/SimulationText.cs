@@ -12,7 +12,7 @@ internal static class SimulationText
         var last = report.Seed + result.Runs - 1;
         yield return $"{Words.Count(result.Runs, "run")} with {(result.Runs == 1 ? "seed" : "seeds")} "
             + $"{report.Seed}{(result.Runs == 1 ? "" : $" to {last}")}: {Words.Count(result.Steps, "step")}, "
-            + $"{Words.Number(result.Firings)} firings";
+            + $"{Words.Number(result.Firings)} firings, {Words.Count(result.Restarts, "restart")}";
         if (report.Checked.Count > 0)
             yield return $"looked at after each firing: {Words.List([.. report.Checked])}";
         foreach (var (number, step) in result.Failure?.Violation.Attack.Index() ?? [])

@@ -1,0 +1,141 @@
+using Mommie.Runtime;
+using Mommie.Runtime.Nodes;
+
+namespace Mommie.Simulation;
+
+/// <summary>
+/// A second core of a node with a log. It never fails, and is given each input of the node when that is on disk. INVARIANTs are
+/// about this core: a firing that a crash can take back has not happened yet. A node that starts again has to be like it.
+/// </summary>
+internal sealed class Shadow : INodeHost
+{
+    private readonly INodeCore core;
+    private readonly Watch watch;
+    private readonly StatementWatch statements;
+    private readonly List<Happening> waiting = [];
+    private readonly List<string> outputs = [];
+    private int flushing;
+    private int groups;
+    private int told;
+    private INodeCore? node;
+    private bool isLive = true;
+
+    /// <summary>Starts the shadow of a node.</summary>
+    /// <param name="create">Makes a core that is watched.</param>
+    /// <param name="watch">Is told what goes wrong.</param>
+    /// <param name="statements">Is told what the node loses.</param>
+    internal Shadow(Func<INodeHost, INodeCore> create, Watch watch, StatementWatch statements)
+    {
+        (this.watch, this.statements) = (watch, statements);
+        core = create(this);
+        core.Start(TimeSpan.Zero);
+    }
+
+    /// <summary>Follows the core that the node runs on.</summary>
+    internal INodeCore Follow(INodeCore own) =>
+        node = new TapedCore(
+            own,
+            happening =>
+            {
+                if (isLive)
+                {
+                    waiting.Add(happening);
+                }
+            }
+        );
+
+    /// <summary>All that the node was given is on its way to the disk.</summary>
+    internal void BeginFlush() => flushing = waiting.Count;
+
+    /// <summary>It is there.</summary>
+    internal void EndFlush()
+    {
+        groups++;
+        Play(flushing);
+    }
+
+    /// <summary>The node had to stop: what led to that belongs to the run.</summary>
+    internal void CatchUp() => Play(waiting.Count);
+
+    /// <summary>The node has ended. What it took in and did not flush has to come again.</summary>
+    internal void Crash()
+    {
+        isLive = false;
+        statements.Lose(core.Me, waiting.Where(h => h.IsNew).Select(h => h.Statement!));
+    }
+
+    /// <summary>The node starts, and finds so many groups in its log.</summary>
+    internal void Found(int count)
+    {
+        if (count > groups)
+        {
+            EndFlush();
+        }
+
+        if (count != groups)
+        {
+            Broken($"goes on from {count} groups of its log, and has relied on {groups}");
+        }
+
+        waiting.Clear();
+    }
+
+    /// <summary>The node has played its log.</summary>
+    internal void Recovered()
+    {
+        isLive = true;
+        foreach (var (now, before) in node is null ? [] : StateOf(node).Zip(StateOf(core)))
+        {
+            if (now != before)
+            {
+                Broken($"starts again with {now.Name} = {now.Value}, and had {before.Value}");
+            }
+        }
+    }
+
+    /// <summary>The node notifies its application: of the next OUTPUT, or after a restart of one that came before.</summary>
+    internal void Told(NodeCall output)
+    {
+        var text = output.ToString();
+        if (told < outputs.Count && outputs[told] == text)
+        {
+            told++;
+        }
+        else if (outputs.IndexOf(text, 0, told) < 0)
+        {
+            Broken($"tells its application {text}, which is not the next OUTPUT that its log leads to");
+        }
+    }
+
+    /// <summary>The node does not keep its duty.</summary>
+    internal void Broken(string how) => watch.Broken("DURABLE", $"{core.Me} {how}");
+
+    /// <inheritdoc/>
+    public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing) { }
+
+    /// <inheritdoc/>
+    public void Emit(NodeCall output) => outputs.Add(output.ToString());
+
+    /// <inheritdoc/>
+    public void Retire(WireStatement statement) { }
+
+    private static IEnumerable<(string Name, string Value)> StateOf(INodeCore core) =>
+        [
+            .. core.Variables(),
+            ("the state of its application", core.ApplicationState() ?? ""),
+            ("its waiting calls", string.Join(", ", core.WaitingCalls)),
+            ("the number of its firings", Show.Text(core.Counters.Firings)),
+            ("the number of its statements", Show.Text(core.Counters.Held)),
+        ];
+
+    private void Play(int count)
+    {
+        for (var i = 0; i < count && watch.Violation is null; i++)
+        {
+            waiting[i].Give(core, watch);
+        }
+
+        waiting.RemoveRange(0, count);
+        flushing = 0;
+    }
+}
