@@ -33,6 +33,9 @@ internal sealed class Receipts
     /// <summary>Whether a timer will see to them.</summary>
     public bool IsTimed { get; set; }
 
+    /// <summary>Acknowledges a statement that was accepted; a note of the inbox, which needs it for nearly each.</summary>
+    public Action? Accept { get; set; }
+
     /// <summary>Counts a statement that came.</summary>
     public void Add(Refusal? refusal)
     {

@@ -25,13 +25,16 @@ internal sealed class Courier
     private readonly ILogger logger;
     private readonly LogLimiter refusals = new();
     private readonly Journal journal;
+    private readonly Evidence evidence;
     private readonly FieldDigests digests;
     private readonly Roster roster;
     private readonly Relaying relaying;
     private readonly Attestations? attestations;
     private readonly bool hasStages;
     private readonly Action<Publication, Refusal?> settled;
-    private readonly List<Link> links = [];
+    private readonly List<(Link Link, Outbox Outbox)> links = [];
+    private readonly List<Link> unacknowledged = [];
+    private readonly Action<Outbox, Publication, int> tooLong;
     private TimeSpan lastBeat;
 
     public Courier(NodeSetup setup, ILoop loop, ILoopMember node, INodeCore core, HostCounters counters)
@@ -46,15 +49,18 @@ internal sealed class Courier
             .Plan.Principals.Select(p => new Principal(p.Name))
             .Where(p => p != me && Identity.Speaks(setup.Plan, me, p));
         digests = new(setup.Plan, setup.Program.RecordTypes, core, limits);
+        evidence = new(setup.Notary);
         journal = new(
             me,
             others,
             setup.Notary,
             limits,
             other => new BatchRules(setup.Plan, setup.Program.RecordTypes, me, other),
-            digests
+            digests,
+            evidence
         );
         settled = Settled;
+        tooLong = TooLong;
         attestations = setup.Notary.Attestations;
         hasStages = setup.Plan.Dissemination is { Count: > 0 };
         roster = new(setup.Plan, setup.Program.RecordTypes, journal.Outboxes, setup.Notary);
@@ -73,7 +79,7 @@ internal sealed class Courier
     public long Owed => Outboxes.Sum(o => (long)o.Owed) + (journal.Staging?.Owed ?? 0);
 
     /// <summary>Whether some verifier is so far behind that the application has to wait.</summary>
-    public bool IsCongested => links.Exists(c => OutboxOf(c).OwedBytes > limits.OwedBytes / 4);
+    public bool IsCongested => links.Exists(c => c.Outbox.OwedBytes > limits.OwedBytes / 4);
 
     /// <summary>Publishes a statement of the program.</summary>
     public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing) =>
@@ -82,8 +88,17 @@ internal sealed class Courier
     /// <summary>Publishes what the notary attests. A node that starts again does so again.</summary>
     public void Attest(WireStatement attestation) => Publish(attestation, [], isCounted: false);
 
-    /// <summary>A statement came, whose parts others may name by their hashes.</summary>
-    public void Learn(WireStatement statement) => digests.Learn(statement);
+    /// <summary>The node holds a statement that came: others may name its parts by their hashes, and the node may cite it.</summary>
+    /// <param name="statement">The statement.</param>
+    /// <param name="then">Does something when all that the node has taken in is on disk.</param>
+    public void Hold(WireStatement statement, Action<Action> then)
+    {
+        digests.Learn(statement);
+        if (statement.Auditors != Auditors.NoOne)
+        {
+            evidence.Hold(statement, then);
+        }
+    }
 
     /// <summary>Puts the fields back into a frame that came with hashes in their place.</summary>
     /// <returns>As <see cref="FieldDigests.TryRestore"/>.</returns>
@@ -105,7 +120,7 @@ internal sealed class Courier
         var outbox = OutboxOf(link);
         var before = outbox.Owed;
         counters.Resent += outbox.Unacknowledged;
-        links.Add(link);
+        links.Add((link, outbox));
         link.Drained = () => loop.Ready(node);
         if (outbox.Connect(link))
         {
@@ -125,7 +140,7 @@ internal sealed class Courier
     /// <summary>A verifier is connected no more, or by another connection.</summary>
     public void Disconnected(Link link)
     {
-        links.Remove(link);
+        links.Remove((link, OutboxOf(link)));
         loop.Ready(node);
         if (OutboxOf(link).Link == link)
         {
@@ -143,11 +158,21 @@ internal sealed class Courier
             return null;
         }
 
-        return
-            Receipts.TryRead(content, out var received, out var refused)
-            && outbox.Acknowledge(received, refused, loop.Now, settled)
-            ? null
-            : "it acknowledges what was not sent";
+        if (
+            !Receipts.TryRead(content, out var received, out var refused)
+            || !outbox.Acknowledge(received, refused, loop.Now, settled)
+        )
+        {
+            return "it acknowledges what was not sent";
+        }
+
+        if (refused is not null)
+        {
+            // What has to be sent whole is sent in the next turn.
+            loop.Ready(node);
+        }
+
+        return null;
     }
 
     /// <summary>Something came that belongs to the stages in which statements travel.</summary>
@@ -212,32 +237,24 @@ internal sealed class Courier
         else if (!receipts.IsTimed)
         {
             receipts.IsTimed = true;
-            loop.After(
-                limits.AcknowledgementTime,
-                () =>
-                {
-                    receipts.IsTimed = false;
-                    if (receipts.Due > 0 && link.Closed is null)
-                    {
-                        receipts.Write(link.Output);
-                        link.Flush();
-                    }
-                }
-            );
+            unacknowledged.Add(link);
+            if (unacknowledged.Count == 1)
+            {
+                loop.After(limits.AcknowledgementTime, Acknowledge);
+            }
         }
     }
 
     /// <summary>Sends what there is room for; called once in a turn, so that all of it leaves together.</summary>
     public void Send()
     {
-        foreach (var link in links)
+        foreach (var (link, outbox) in links)
         {
-            var outbox = OutboxOf(link);
             if (outbox.Link == link)
             {
                 while (outbox.CanSend && outbox.Due <= loop.Now)
                 {
-                    counters.Sent += outbox.Send(TooLong);
+                    counters.Sent += outbox.Send(tooLong);
                 }
 
                 if (outbox.CanSend && outbox.Due is var due && due != outbox.Alarm && due < TimeSpan.MaxValue)
@@ -262,7 +279,7 @@ internal sealed class Courier
         if (loop.Now - lastBeat > limits.SilenceTime / 4)
         {
             // The node itself was held up, by its application or its machine: whoever was silent may have spoken.
-            links.ForEach(c => c.LastReceived = loop.Now);
+            links.ForEach(c => c.Link.LastReceived = loop.Now);
             foreach (var outbox in Outboxes)
             {
                 outbox.WaitAnew(loop.Now);
@@ -270,7 +287,7 @@ internal sealed class Courier
         }
 
         lastBeat = loop.Now;
-        foreach (var link in links.ToList())
+        foreach (var (link, _) in links.ToList())
         {
             if (loop.Now - link.LastReceived > limits.SilenceTime)
             {
@@ -306,13 +323,29 @@ internal sealed class Courier
     }
 
     /// <summary>Closes all links.</summary>
-    public void Close() => links.ToList().ForEach(c => c.Close("the node is stopping"));
+    public void Close() => links.ToList().ForEach(c => c.Link.Close("the node is stopping"));
 
     private void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing, bool isCounted)
     {
         digests.Learn(statement);
         attestations?.Said(statement);
         journal.Publish(statement, citing, attestations?.PartiesOf(statement) ?? [], loop.Now, isCounted);
+    }
+
+    // All at once: those who share a connection get them in one piece.
+    private void Acknowledge()
+    {
+        foreach (var link in unacknowledged)
+        {
+            link.Receipts.IsTimed = false;
+            if (link.Receipts.Due > 0 && link.Closed is null)
+            {
+                link.Receipts.Write(link.Output);
+                link.Flush();
+            }
+        }
+
+        unacknowledged.Clear();
     }
 
     private Outbox OutboxOf(Link link) => journal.Outboxes[link.Peer.Principal];

@@ -39,6 +39,20 @@ internal sealed class Evidence(INotary notary)
         }
     }
 
+    /// <summary>The node holds a statement, which it may have retired before: that is void, also where it still waits for the disk.</summary>
+    /// <param name="statement">The statement.</param>
+    /// <param name="then">Does something after all that waits for the disk.</param>
+    public void Hold(WireStatement statement, Action<Action> then)
+    {
+        WireStatement[] held = [statement];
+        Cite(held);
+        then(() =>
+        {
+            retired.Remove(statement);
+            Release(held);
+        });
+    }
+
     /// <summary>The node needs the evidence no more.</summary>
     public void Retire(WireStatement statement)
     {

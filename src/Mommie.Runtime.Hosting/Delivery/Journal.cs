@@ -30,13 +30,14 @@ internal sealed class Journal
         INotary notary,
         HostLimits limits,
         Func<Principal, BatchRules> batches,
-        FieldDigests digests
+        FieldDigests digests,
+        Evidence evidence
     )
     {
         this.me = me;
         keptLimit = limits.KeptBytes;
         outboxes = others.ToDictionary(p => p, p => new Outbox(p, notary, limits, batches(p), digests));
-        evidence = new(notary);
+        this.evidence = evidence;
     }
 
     /// <summary>The queues, by verifier.</summary>

@@ -66,6 +66,9 @@ internal sealed class Outbox(
     /// <summary>Until when the node waits for a batch to fill; a note of who waits.</summary>
     public TimeSpan Alarm { get; set; }
 
+    private IEnumerable<Publication> All =>
+        sent.Concat(whole).Concat(postponed.UnorderedItems.Select(p => p.Element)).Concat(waiting);
+
     /// <summary>Owes it one more.</summary>
     public void Add(Publication publication, TimeSpan now)
     {
@@ -87,12 +90,12 @@ internal sealed class Outbox(
             return null;
         }
 
-        // What was refused for want of room is sent again out of its order.
-        var owed =
-            attempts.Count > 0
-                ? sent.Concat(waiting).Concat(postponed.UnorderedItems.Select(p => p.Element))
-                : sent.Take(1).Concat(waiting.Take(1));
-        var mark = new DeliveryMark(verifier, incarnation.Value, owed.Select(p => p.Number).Append(next).Min());
+        // No queue is in order: what was refused, or was not accepted in its stages, comes behind what was published later.
+        var mark = new DeliveryMark(
+            verifier,
+            incarnation.Value,
+            Owed == 0 ? next : Math.Min(next, All.Min(p => p.Number))
+        );
         if (mark == marked)
         {
             return null;
@@ -179,7 +182,7 @@ internal sealed class Outbox(
     /// <summary>Everything that it is owed, which it is owed no more.</summary>
     public List<Publication> TakeAll()
     {
-        List<Publication> all = [.. sent, .. whole, .. postponed.UnorderedItems.Select(p => p.Element), .. waiting];
+        List<Publication> all = [.. All];
         all.RemoveAll(p => !p.IsLive);
         all.Sort((x, y) => x.Number.CompareTo(y.Number));
         sent.Clear();

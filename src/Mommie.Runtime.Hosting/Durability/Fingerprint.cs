@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
@@ -9,19 +10,21 @@ namespace Mommie.Runtime.Hosting.Durability;
 /// A few bytes that differ where a node did something else to others. An application that does not answer alike when it is
 /// called alike is found by them before the node contradicts itself.
 /// </summary>
-internal sealed class Fingerprint : IDisposable
+internal sealed class Fingerprint
 {
-    private readonly IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-    private bool isEmpty = true;
+    private const int KeptSize = 1 << 20;
+
+    // Hashed in one piece: a call into the library of hashes costs more than a statement's bytes.
+    private ArrayBufferWriter<byte> added = new();
 
     /// <summary>A statement was published or retired.</summary>
     public void Add(char what, WireStatement statement)
     {
         Add(what, statement.RecordType);
-        hash.AppendData(statement.Record.Span);
+        added.Write(statement.Record.Span);
         foreach (var verifier in statement.Verifiers)
         {
-            hash.AppendData(Encoding.UTF8.GetBytes(verifier.Name));
+            Encoding.UTF8.GetBytes(verifier.Name, added);
         }
     }
 
@@ -30,32 +33,29 @@ internal sealed class Fingerprint : IDisposable
     {
         var text = Encoding.UTF8.GetBytes(output.ToString());
         Add('O', text.Length);
-        hash.AppendData(text);
+        added.Write(text);
     }
 
     /// <summary>What was added since it was last asked for; null where there was nothing.</summary>
     public ulong? Take()
     {
-        if (isEmpty)
+        if (added.WrittenCount == 0)
         {
             return null;
         }
 
-        isEmpty = true;
         Span<byte> whole = stackalloc byte[SHA256.HashSizeInBytes];
-        hash.GetHashAndReset(whole);
+        SHA256.HashData(added.WrittenSpan, whole);
+        added = added.Capacity > KeptSize ? new() : added;
+        added.ResetWrittenCount();
         return BinaryPrimitives.ReadUInt64LittleEndian(whole);
     }
 
-    /// <inheritdoc/>
-    public void Dispose() => hash.Dispose();
-
     private void Add(char what, int number)
     {
-        isEmpty = false;
         Span<byte> head = stackalloc byte[sizeof(int) + 1];
         head[0] = (byte)what;
         BinaryPrimitives.WriteInt32LittleEndian(head[1..], number);
-        hash.AppendData(head);
+        added.Write(head);
     }
 }

@@ -50,4 +50,7 @@ public sealed record HostLimits
 
     /// <summary>How many calls wait at a node before the application has to.</summary>
     public int WaitingCalls { get; init; } = 1024;
+
+    /// <summary>Whether fields travel by their hash also where that saves nothing: the values of a simulation are all short.</summary>
+    internal bool HashesShortFields { get; init; }
 }

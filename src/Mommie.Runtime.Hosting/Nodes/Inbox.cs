@@ -51,13 +51,13 @@ internal sealed class Inbox(
             {
                 if (left-- > 0)
                 {
-                    then(() => courier.Receipt(link, refusal));
+                    Receipt(link, refusal);
                 }
             }
         );
         for (; left > 0; left--)
         {
-            then(() => courier.Receipt(link, rest));
+            Receipt(link, rest);
         }
 
         loop.Ready(node);
@@ -91,7 +91,7 @@ internal sealed class Inbox(
 
         for (; frame is null && count > 0; count--)
         {
-            then(() => courier.Receipt(link, Refusal.NotWhole));
+            Receipt(link, Refusal.NotWhole);
         }
 
         return null;
@@ -107,10 +107,7 @@ internal sealed class Inbox(
 
         foreach (var name in attestations.TakeComplete())
         {
-            foreach (var (peer, channel, content) in unattested.Take(name))
-            {
-                Open(peer, channel, content, (_, _, _) => { });
-            }
+            OpenAttested(name);
         }
 
         foreach (var attestation in attestations.TakeOwed())
@@ -129,6 +126,35 @@ internal sealed class Inbox(
         foreach (var item in opened)
         {
             Keep(item.Statement, Deliver(item));
+        }
+    }
+
+    private void Receipt(Link link, Refusal? refusal) =>
+        then(refusal is null ? link.Receipts.Accept ??= ReceiptOf(link, null) : ReceiptOf(link, refusal));
+
+    private Action ReceiptOf(Link link, Refusal? refusal) => () => courier.Receipt(link, refusal);
+
+    // Without a log the message was acknowledged when it began to wait: where it finds no room now, nobody sends it again.
+    private void OpenAttested(string name)
+    {
+        var isLeft = false;
+        foreach (var (peer, channel, content) in unattested.Take(name))
+        {
+            var lacksRoom = false;
+            Open(peer, channel, content, (_, _, refusal) => lacksRoom |= refusal == Refusal.NoRoom);
+            isLeft |= lacksRoom && durable is null && unattested.Add(name, peer, channel, content);
+        }
+
+        if (isLeft)
+        {
+            loop.After(
+                setup.Limits.LongestPause,
+                () =>
+                {
+                    OpenAttested(name);
+                    loop.Ready(node);
+                }
+            );
         }
     }
 
@@ -215,7 +241,7 @@ internal sealed class Inbox(
     {
         if (intake is Intake.Held)
         {
-            courier.Learn(statement);
+            courier.Hold(statement, then);
         }
         else if (intake is not Intake.Known)
         {

@@ -27,6 +27,7 @@ public sealed class LogFile : ILogStorage
         }
 
         file = new(path, options);
+        Handle = file.SafeFileHandle;
     }
 
     /// <inheritdoc/>
@@ -35,7 +36,8 @@ public sealed class LogFile : ILogStorage
     /// <inheritdoc/>
     public long Length => RandomAccess.GetLength(Handle);
 
-    private SafeFileHandle Handle => file.SafeFileHandle;
+    // A stream seeks each time that it is asked for its handle.
+    private SafeFileHandle Handle { get; }
 
     /// <inheritdoc/>
     public int Read(long at, Span<byte> bytes)

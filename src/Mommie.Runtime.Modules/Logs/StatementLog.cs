@@ -13,14 +13,15 @@ public sealed class StatementLog : IStatementLog
     private readonly LogHeader header;
     private readonly Func<Action, Task> run;
     private readonly Lock writing = new();
+    private readonly FlushThread thread = new();
     private byte[] check;
     private long end;
     private bool isRead;
     private bool isOver;
 
-    private StatementLog(ILogStorage storage, LogHeader header, int length, byte[] check, Func<Action, Task> run)
+    private StatementLog(ILogStorage storage, LogHeader header, int length, byte[] check, Func<Action, Task>? run)
     {
-        (this.storage, this.header, this.check, this.run) = (storage, header, check, run);
+        (this.storage, this.header, this.check, this.run) = (storage, header, check, run ?? thread.Run);
         end = length;
     }
 
@@ -36,7 +37,7 @@ public sealed class StatementLog : IStatementLog
     /// <param name="mayBegin">Whether the node has never run, so that there may be no log yet.</param>
     /// <param name="log">The log.</param>
     /// <param name="error">Why there is none.</param>
-    /// <param name="run">Runs what waits for the disk; null for the thread pool.</param>
+    /// <param name="run">Runs what waits for the disk; null for a thread of the log.</param>
     /// <returns>Whether there is one.</returns>
     public static bool Open(
         ILogStorage storage,
@@ -77,7 +78,7 @@ public sealed class StatementLog : IStatementLog
             }
 
             var check = bytes.AsSpan(length - LogGroup.CheckSize, LogGroup.CheckSize).ToArray();
-            log = new(storage, header, length, check, run ?? Task.Run);
+            log = new(storage, header, length, check, run);
             error = null;
             return true;
         }
@@ -103,6 +104,7 @@ public sealed class StatementLog : IStatementLog
             // What is whole may still be on its way to the disk, and the node is about to rely on it.
             storage.Flush();
         });
+        Confirm();
         isRead = true;
     }
 
@@ -116,6 +118,7 @@ public sealed class StatementLog : IStatementLog
         lock (writing)
         {
             isOver = true;
+            thread.Dispose();
             storage.Dispose();
         }
     }
@@ -160,6 +163,7 @@ public sealed class StatementLog : IStatementLog
         try
         {
             storage.Cut(end);
+            Confirm();
         }
         catch (IOException)
         {

@@ -5,7 +5,7 @@ namespace Mommie.Simulation;
 /// <summary>A file in memory that loses what was not flushed, fills up, and is damaged, as dice say.</summary>
 internal sealed class SimulatedDisk(string name, Dice dice) : ILogStorage
 {
-    private const int Sector = 32;
+    private const int Sector = 24;
 
     private byte[] bytes = new byte[1024];
     private int length;

@@ -312,6 +312,7 @@ internal sealed class SimulatedRun
             Notary = notary,
             Application = judge.NewApplication(notes),
             AllowUnproved = true,
+            Limits = new() { HashesShortFields = true },
         };
 
     private Seat Place(Func<NodeLoop, NodeSetup> setup, int face, Dice dice)

@@ -66,6 +66,29 @@ public sealed class StatementLogTests
         }
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_last_group_is_still_relied_on_after_a_start_or_a_full_disk(bool isFull)
+    {
+        var disk = new MadeUpDisk();
+        var log = Begin(disk);
+        await WriteAsync(log, "one");
+        if (isFull)
+        {
+            disk.Room = disk.Length + 20;
+            await Assert.ThrowsAsync<LogException>(() => WriteAsync(log, "two"));
+        }
+        else
+        {
+            Assert.Equal(["one"], Read(Open(disk)));
+        }
+
+        var damaged = disk.Written;
+        damaged[log.Length - 1] ^= 0x10;
+        Assert.Throws<LogException>(() => Read(Open(new MadeUpDisk(damaged))));
+    }
+
     [Fact]
     public async Task Lost_and_misdirected_writes_are_found()
     {

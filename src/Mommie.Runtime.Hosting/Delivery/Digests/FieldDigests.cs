@@ -186,7 +186,7 @@ internal sealed class FieldDigests
 
     private void Learn(int line, ReadOnlyMemory<byte> content)
     {
-        if (content.Length > lines[line].HashSize + Frame)
+        if (IsHashed(line, content))
         {
             Span<byte> hash = stackalloc byte[lines[line].HashSize];
             Hash(line, content.Span, hash);
@@ -194,7 +194,11 @@ internal sealed class FieldDigests
         }
     }
 
-    // Where the fields stand in a frame; what is longer as a hash stays.
+    // What is longer as a hash stays.
+    private bool IsHashed(int line, ReadOnlyMemory<byte> field) =>
+        field.Length > (limits.HashesShortFields ? Frame : lines[line].HashSize + Frame);
+
+    // Where the fields stand in a frame.
     private List<(int At, int Length, int Line)> Parts(byte[] whole, IEnumerable<WireStatement> statements)
     {
         var parts = new List<(int, int, int)>();
@@ -204,7 +208,7 @@ internal sealed class FieldDigests
             foreach (var i in Enumerable.Range(0, lines.Length).Where(i => lines[i].RecordType == statement.RecordType))
             {
                 var field = core.Field(statement, lines[i].Field);
-                var at = field.Length > lines[i].HashSize + Frame ? whole.AsSpan(next).IndexOf(field.Span) : -1;
+                var at = IsHashed(i, field) ? whole.AsSpan(next).IndexOf(field.Span) : -1;
                 if (at >= 0 && parts.Count < ushort.MaxValue)
                 {
                     parts.Add((next + at, field.Length, i));
