@@ -1,45 +1,48 @@
 namespace Mommie.Benchmarks.Loopback;
 
-/// <summary>Runs both systems, in slices that take turns.</summary>
+/// <summary>Runs the systems, in slices that take turns.</summary>
 internal static class Comparison
 {
     private static readonly TimeSpan Length = TimeSpan.FromSeconds(1);
 
     // Code is compiled again and again while it is used for the first times.
-    private const int WarmUp = 30;
+    private const int WarmUp = 60;
 
     /// <summary>Prints what each request takes.</summary>
     /// <param name="slices">How many slices each system has.</param>
     /// <param name="hasLog">Whether replicas keep a log.</param>
-    public static void Print(int slices, bool hasLog)
+    /// <param name="others">The program of each <see cref="Peer"/>.</param>
+    public static void Print(int slices, bool hasLog, IEnumerable<string> others)
     {
         using var generated = new Run("generated", hasLog);
         using var direct = new Run("direct", hasLog);
-        for (var i = 0; i < WarmUp; i++)
+        var peers = others.Select(program => new Peer(program, hasLog)).ToList();
+        string[] names = ["generated", "direct", .. peers.Select(peer => peer.Name)];
+        var rounds = new List<Slice[]>();
+        while (rounds.Count < WarmUp + slices)
         {
-            generated.Slice(Length);
-            direct.Slice(Length);
+            rounds.Add([generated.Slice(Length), direct.Slice(Length), .. peers.Select(peer => peer.Slice(Length))]);
         }
 
-        var (ofGenerated, ofDirect) = (new List<Slice>(), new List<Slice>());
-        for (var i = 0; i < slices; i++)
-        {
-            ofGenerated.Add(generated.Slice(Length));
-            ofDirect.Add(direct.Slice(Length));
-        }
-
+        peers.ForEach(peer => peer.Dispose());
+        generated.Finish();
+        direct.Finish();
+        rounds.RemoveRange(0, WarmUp);
         Console.WriteLine(
-            $"five processes over loopback, {(hasLog ? "with" : "without")} logs; medians of {slices} slices"
+            $"five processes over loopback, {(hasLog ? "with" : "without")} logs; sums of {slices} slices"
         );
-        Print("generated", ofGenerated, generated.Finish());
-        Print("direct", ofDirect, direct.Finish());
-        var ratio = Statistics.Median(ofGenerated.Zip(ofDirect, (g, d) => d.Time / g.Time));
-        Console.WriteLine($"  generated / direct, requests by processor time: {ratio:0.00}");
+        var sums = names.Select((_, i) => Slice.Sum(rounds.Select(round => round[i]))).ToList();
+        foreach (var (name, sum) in names.Zip(sums))
+        {
+            Console.WriteLine(
+                $"  {name.PadRight(names.Max(n => n.Length))}{sum.Time, 8:0} µs a request, {sum.OfClients.TotalMicroseconds / sum.Requests, 5:0} of them at clients, "
+                    + $"{sum.Requests / sum.Length.TotalSeconds, 6:0} requests a second, {sums[1].Time / sum.Time:0.00} of direct"
+            );
+        }
+
+        var ratios = rounds.Select(round => round[1].Time / round[0].Time).Order().ToList();
+        Console.WriteLine(
+            $"  generated / direct by pairs of slices: median {Statistics.Median(ratios):0.00}, quartiles {ratios[slices / 4]:0.00} and {ratios[3 * slices / 4]:0.00}"
+        );
     }
-
-    private static void Print(string name, List<Slice> slices, long answered) =>
-        Console.WriteLine(
-            $"  {name, -10}{Statistics.Median(slices.Select(s => s.Time)), 8:0} µs a request, {Statistics.Median(slices.Select(s => s.OfClients)):0} of them at clients, "
-                + $"{Statistics.Median(slices.Select(s => s.Rate)), 8:0} requests a second, {answered} answered in all"
-        );
 }

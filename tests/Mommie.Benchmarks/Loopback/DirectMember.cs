@@ -15,7 +15,7 @@ namespace Mommie.Benchmarks.Loopback;
 
 /// <summary>
 /// What one writes by hand around a state machine: one thread, a connection to each other process, and all that a turn has to
-/// say in one piece. Clients share their connections. With a log, what a turn has taken is on disk before anything leaves.
+/// say in one piece. Clients share their connections. With a log, what a turn of a replica has taken is on disk before anything leaves.
 /// </summary>
 internal sealed class DirectMember : IMember
 {
@@ -34,6 +34,7 @@ internal sealed class DirectMember : IMember
     private readonly long began = Stopwatch.GetTimestamp();
     private volatile bool isOpen;
     private volatile bool isEnding;
+    private long flushed;
     private long answered;
     private long unanswered;
 
@@ -55,14 +56,15 @@ internal sealed class DirectMember : IMember
             seats.Add(NumberOf(self), seat);
         }
 
-        log = hasLog ? new(Path.Combine(directory, name + ".log"), FileMode.CreateNew) : null;
+        log = hasLog && name != Member.Clients ? new(Path.Combine(directory, name + ".log"), FileMode.CreateNew) : null;
         thread = new(Work) { IsBackground = true, Name = name };
     }
 
     /// <summary>What a store holds.</summary>
     public static string TextOf(Store store) => ((Entries)store.Snapshot()).Text.Replace('\0', ' ');
 
-    public async Task StartAsync()
+    // Nothing asynchronous is done with a socket: .NET would wake threads of its own for each message from then on.
+    public Task StartAsync()
     {
         using var listener = new Socket(SocketType.Stream, ProtocolType.Tcp);
         if (me < addresses.Count)
@@ -73,20 +75,21 @@ internal sealed class DirectMember : IMember
 
         for (var i = 0; i < me && i < addresses.Count; i++)
         {
-            var socket = await ConnectAsync(IPEndPoint.Parse(addresses[i]));
-            await socket.SendAsync(new byte[] { (byte)me });
+            var socket = Connect(IPEndPoint.Parse(addresses[i]));
+            socket.Send([(byte)me]);
             Add(i, socket);
         }
 
         for (var i = me + 1; i <= addresses.Count; i++)
         {
-            var socket = await listener.AcceptAsync();
+            var socket = listener.Accept();
             var who = new byte[1];
-            await socket.ReceiveAsync(who);
+            socket.Receive(who);
             Add(who[0], socket);
         }
 
         thread.Start();
+        return Task.CompletedTask;
     }
 
     public void Go() => isOpen = true;
@@ -116,20 +119,20 @@ internal sealed class DirectMember : IMember
     private static NodeDirectory Open(string directory, string name) =>
         NodeDirectory.Open(directory, name, out var opened, out var error) ? opened : throw new SettingException(error);
 
-    private static async Task<Socket> ConnectAsync(EndPoint address)
+    private static Socket Connect(EndPoint address)
     {
         while (true)
         {
             var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
             try
             {
-                await socket.ConnectAsync(address);
+                socket.Connect(address);
                 return socket;
             }
             catch (SocketException)
             {
                 socket.Dispose();
-                await Task.Delay(50);
+                Thread.Sleep(50);
             }
         }
     }
@@ -160,7 +163,12 @@ internal sealed class DirectMember : IMember
                 seat.Participant.Turn(Stopwatch.GetElapsedTime(began));
             }
 
-            log?.Flush(flushToDisk: true);
+            if (log is not null && log.Position > flushed)
+            {
+                log.Flush(flushToDisk: true);
+                flushed = log.Position;
+            }
+
             others.ForEach(w => w.Flush());
             reading.Clear();
             writing.Clear();

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Globalization;
 
 namespace Mommie.Benchmarks.Loopback;
@@ -21,6 +22,10 @@ internal static class Member
 
     /// <summary>The name of the process that has all clients.</summary>
     public const string Clients = "clients";
+
+    /// <summary>Waits for the next line of a process.</summary>
+    public static string Listen(Process process) =>
+        process.StandardOutput.ReadLine() ?? throw new InvalidOperationException("a process has ended");
 
     /// <summary>Serves until standard input ends.</summary>
     /// <param name="arguments">The system, the directory of all keys, the name, and <c>log</c> or <c>none</c>.</param>

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using Mommie.Runtime.Modules.Keys;
@@ -42,33 +41,16 @@ internal sealed class Run : IDisposable
 
         foreach (var process in processes)
         {
-            Listen(process);
+            Member.Listen(process);
         }
     }
 
     /// <summary>Answers requests for a while.</summary>
     /// <returns>What was measured.</returns>
-    public Slice Slice(TimeSpan length)
-    {
-        var (all, clients) = Used();
-        var start = Stopwatch.GetTimestamp();
-        processes[^1].StandardInput.WriteLine(Member.Go);
-        Thread.Sleep(length);
-        processes[^1].StandardInput.WriteLine(Member.Stop);
-        var now = long.Parse(Listen(processes[^1]), CultureInfo.InvariantCulture);
-        var count = now - answered;
-        answered = now;
-        var (allAfter, clientsAfter) = Used();
-        return new(
-            (allAfter - all).TotalMicroseconds / count,
-            (clientsAfter - clients).TotalMicroseconds / count,
-            count / Stopwatch.GetElapsedTime(start).TotalSeconds
-        );
-    }
+    public Slice Slice(TimeSpan length) => Loopback.Slice.Of(processes[^1], processes, length, ref answered);
 
     /// <summary>Makes sure that all replicas have executed the same.</summary>
-    /// <returns>How many requests were answered since the beginning.</returns>
-    public long Finish()
+    public void Finish()
     {
         var states = new List<string>();
         for (var attempt = 0; attempt < 50; attempt++)
@@ -77,12 +59,12 @@ internal sealed class Run : IDisposable
             foreach (var process in processes.SkipLast(1))
             {
                 process.StandardInput.WriteLine(Member.State);
-                states.Add(Listen(process));
+                states.Add(Member.Listen(process));
             }
 
             if (states.Distinct().Count() == 1 && states[0].Length > 0)
             {
-                return answered;
+                return;
             }
 
             Thread.Sleep(100);
@@ -116,23 +98,4 @@ internal sealed class Run : IDisposable
         listeners.ForEach(l => l.Stop());
         return addresses;
     }
-
-    private static string Listen(Process process) =>
-        process.StandardOutput.ReadLine() ?? throw new InvalidOperationException("a process has ended");
-
-    private (TimeSpan All, TimeSpan Clients) Used()
-    {
-        var times = processes.ConvertAll(process =>
-        {
-            process.Refresh();
-            return process.TotalProcessorTime;
-        });
-        return (times.Aggregate((x, y) => x + y), times[^1]);
-    }
 }
-
-/// <summary>What was measured in a slice.</summary>
-/// <param name="Time">The processor time of all five processes for each request, in microseconds.</param>
-/// <param name="OfClients">That of the process of the clients.</param>
-/// <param name="Rate">The requests a second.</param>
-internal readonly record struct Slice(double Time, double OfClients, double Rate);
