@@ -209,6 +209,8 @@ public sealed class ReplicaCore : NodeCore, IReplica
                 false,
                 StableChanges
             );
+        LastBound_ =
+            new(this, each => checked(this.Last[each]), (own, now) => own <= now, false, LastChanges);
         AssignTransition = new(this, "Assign", 103);
         AcceptPrePrepareTransition = new(this, "AcceptPrePrepare", 117);
         PreparedTransition = new(this, "Prepared", 127);
@@ -435,6 +437,8 @@ public sealed class ReplicaCore : NodeCore, IReplica
     internal Thresholds<bool> StableBound { get; }
 
     internal Thresholds<bool> ValueBound { get; }
+
+    internal Thresholds<Principal> LastBound_ { get; }
 
     internal Transition<(Principal, Request, long)> AssignTransition { get; }
 
@@ -747,6 +751,12 @@ internal sealed class ReplicaAssignMatch(ReplicaCore node, Held<Request> given1)
             }
 
             v = node.View;
+            if (IsFired((c, req, v)))
+            {
+                WaitFor(node.ViewChanges);
+                return;
+            }
+
             if (PbftFunctions.Primary(node, v) != node.Me)
             {
                 WaitFor(node.ViewChanges);
@@ -1342,7 +1352,8 @@ internal sealed class ReplicaRequestTimeoutMatch(ReplicaCore node, Held<Request>
                 return;
             }
 
-            WaitFor(node.ViewChanges, node.ActiveChanges, node.LastChanges);
+            node.LastBound_.Add(this, c, req.Stamp);
+            WaitFor(node.ViewChanges, node.ActiveChanges);
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime.Modules.Tokens;
@@ -15,16 +16,30 @@ internal sealed class EvidenceStore(int principals, long budget)
     // What a statement takes besides its record and its tokens, about.
     private const int Frame = 256;
 
-    private readonly Dictionary<WireStatement, List<Token>> tokens = [];
+    private readonly Dictionary<WireStatement, Token[]> tokens = [];
     private readonly long[] used = new long[principals];
 
     /// <summary>How many statements there is evidence for.</summary>
     public int Count => tokens.Count;
 
+    /// <summary>Whether one of some tokens is of a scheme.</summary>
+    public static bool HasScheme(ReadOnlySpan<Token> tokens, int scheme)
+    {
+        foreach (var token in tokens)
+        {
+            if (token.Scheme == scheme)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
     /// <summary>The evidence for a statement.</summary>
     /// <param name="statement">The statement.</param>
     /// <returns>Its tokens; null where there are none.</returns>
-    public List<Token>? Find(WireStatement statement) => tokens.GetValueOrDefault(statement);
+    public Token[]? Find(WireStatement statement) => tokens.GetValueOrDefault(statement);
 
     /// <summary>Whether an issuer has room left. What it already has stays in any case.</summary>
     /// <param name="issuer">The issuer.</param>
@@ -38,19 +53,19 @@ internal sealed class EvidenceStore(int principals, long budget)
     /// <returns>Whether it is new.</returns>
     public bool Keep(int issuer, WireStatement statement, Token token)
     {
-        if (!tokens.TryGetValue(statement, out var known))
+        ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(tokens, statement, out _);
+        if (known is null)
         {
-            known = new(1);
-            tokens.Add(statement, known);
+            known = [];
             used[issuer] += Frame + statement.Record.Length;
         }
 
-        if (known.Exists(t => t.Scheme == token.Scheme))
+        if (HasScheme(known, token.Scheme))
         {
             return false;
         }
 
-        known.Add(token);
+        known = [.. known, token];
         used[issuer] += token.Bytes.Length;
         return true;
     }

@@ -39,7 +39,8 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
             : Malformed;
         if (refusal is null)
         {
-            foreach (var each in opened.Where(o => !o.IsWitnessed))
+            opened.RemoveAll(static o => o.IsWitnessed);
+            foreach (var each in opened)
             {
                 var isNew = false;
                 foreach (var token in each.Evidence)
@@ -263,7 +264,11 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
             return null;
         }
 
-        verified.AddRange(covered.Where(s => Covers(s) && !verified.Contains(s)));
+        if (covered.Count > 0)
+        {
+            verified.AddRange(covered.Where(s => Covers(s) && !verified.Contains(s)));
+        }
+
         return CheckEvidence(text, list, true, out var statement)
             ?? (
                 parts.Rules.IsAuditable(text, verified, byChannel)
@@ -370,7 +375,7 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
         return null;
     }
 
-    private static bool IsHeld(List<Token>? held, TokenList.Item token)
+    private static bool IsHeld(Token[]? held, TokenList.Item token)
     {
         foreach (var each in held ?? [])
         {
@@ -383,9 +388,6 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
         return false;
     }
 
-    private static bool HasScheme(List<Token>? held, int scheme) =>
-        held is not null && held.Exists(t => t.Scheme == scheme);
-
     private string? Take(in StatementText text, in TokenList list, WireStatement statement)
     {
         var held = parts.Store.Find(statement);
@@ -394,16 +396,16 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
             return "there is no room for more evidence of its issuer";
         }
 
-        var evidence = new List<Token>();
+        Token[] evidence = [];
         foreach (var token in list)
         {
             if (
                 verified.Contains(token.Scheme)
                 && parts.Lines.Schemes[token.Scheme].IsShown
-                && !HasScheme(held, token.Scheme)
+                && !EvidenceStore.HasScheme(held, token.Scheme)
             )
             {
-                evidence.Add(new(token.Scheme, token.Bytes.ToArray()));
+                evidence = [.. evidence, new(token.Scheme, token.Bytes.ToArray())];
             }
         }
 
@@ -411,7 +413,7 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
         return null;
     }
 
-    private readonly record struct Opened(WireStatement Statement, int Issuer, IReadOnlyList<Token> Evidence)
+    private readonly record struct Opened(WireStatement Statement, int Issuer, Token[] Evidence)
     {
         public bool IsCited { get; init; }
 

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Mommie.Runtime.Modules.Tokens.Batches;
 using Mommie.Runtime.Modules.Tokens.Texts;
 using Mommie.Runtime.Nodes;
@@ -159,7 +160,7 @@ internal sealed class StatementWriter(NotaryParts parts)
         }
 
         writer.Bytes(read.Whole);
-        writer.Short(tokens.Count);
+        writer.Short(tokens.Length);
         foreach (var token in tokens.OrderBy(t => t.Scheme))
         {
             TokenList.Write(writer, parts.Lines.Schemes[token.Scheme], token.Bytes);
@@ -188,8 +189,10 @@ internal sealed class StatementWriter(NotaryParts parts)
 
     private byte[]? Known(WireStatement statement, int scheme)
     {
-        var tokens = IsForNoOne(statement) ? recent.GetValueOrDefault(statement) : parts.Store.Find(statement);
-        foreach (var token in tokens ?? [])
+        var tokens = IsForNoOne(statement)
+            ? CollectionsMarshal.AsSpan(recent.GetValueOrDefault(statement))
+            : parts.Store.Find(statement);
+        foreach (var token in tokens)
         {
             if (token.Scheme == scheme)
             {

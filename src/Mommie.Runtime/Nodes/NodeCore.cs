@@ -171,7 +171,7 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
         if (!isInitialised)
         {
             isInitialised = true;
-            if (!Fire("INIT", 0, static () => [], Begin, static () => { }))
+            if (!Fire("INIT", 0, null))
             {
                 throw new NodeStoppedException($"INIT of {Me} reads a value that is missing (line {Line})");
             }
@@ -195,7 +195,7 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
             }
 
             var transition = match.Transition;
-            if (Fire(transition.Name, transition.Line, () => match.Bindings, match.Fire, match.HasFired))
+            if (Fire(transition.Name, transition.Line, match))
             {
                 // Other instances may be enabled by the same statements.
                 Consider(match);
@@ -352,7 +352,8 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
         IReadOnlyList<WireStatement> citing
     ) => effects.Publish(table, statement, record, citing);
 
-    internal void Retire(Action remove, WireStatement statement) => effects.Retire(remove, statement);
+    internal void Retire<TRecord>(List<Held<TRecord>> statements, Action<Held<TRecord>> remove)
+        where TRecord : class, IRecord => effects.Retire(statements, remove);
 
     /// <summary>The table of a record type by its number; null where the node neither asks for it nor publishes it.</summary>
     /// <param name="recordType">The number.</param>
@@ -450,14 +451,8 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
         }
     }
 
-    // False where the body had no value and everything is as before.
-    private bool Fire(
-        string transition,
-        int line,
-        Func<(string Name, object Value)[]> bindings,
-        Action body,
-        Action hasFired
-    )
+    // False where the body had no value and everything is as before. INIT has no match.
+    private bool Fire(string transition, int line, Match? match)
     {
         Save();
         effects.Begin(Witness is not null);
@@ -465,7 +460,14 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
         HasCalled = false;
         try
         {
-            body();
+            if (match is null)
+            {
+                Begin();
+            }
+            else
+            {
+                match.Fire();
+            }
         }
         catch (NodeStoppedException)
         {
@@ -484,8 +486,10 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
         }
 
         firings++;
-        Witness?.Fired(new(Me, transition, line, bindings(), before!, Values(), effects.Published!, effects.Outputs!));
-        hasFired();
+        Witness?.Fired(
+            new(Me, transition, line, match?.Bindings ?? [], before!, Values(), effects.Published!, effects.Outputs!)
+        );
+        match?.HasFired();
         effects.Carry();
         return true;
     }

@@ -30,10 +30,9 @@ public sealed class WireStatement : IEquatable<WireStatement>
         RecordType = recordType;
         Record = record;
         var code = default(HashCode);
-        code.Add(issuer);
-        code.Add(recordType);
         code.AddBytes(record.Span);
-        hash = code.ToHashCode();
+        RecordHash = code.ToHashCode();
+        hash = HashCode.Combine(issuer, recordType, RecordHash);
     }
 
     /// <summary>Who vouches.</summary>
@@ -50,6 +49,9 @@ public sealed class WireStatement : IEquatable<WireStatement>
 
     /// <summary>The canonical bytes of the record.</summary>
     public ReadOnlyMemory<byte> Record { get; }
+
+    /// <summary>A hash of <see cref="Record"/> alone.</summary>
+    internal int RecordHash { get; }
 
     /// <inheritdoc/>
     public bool Equals(WireStatement? other) =>

@@ -89,7 +89,14 @@ public sealed class ValueSet<T> : IReadOnlyCollection<T>, IEquatable<ValueSet<T>
             return false;
         }
 
-        foreach (var member in Members)
+        // Most often asked of two sets of principals that were listed alike.
+        var members = Members;
+        if (other.parts.Removed is null && members.SequenceEqual(other.Members, null))
+        {
+            return true;
+        }
+
+        foreach (var member in members)
         {
             if (!other.Contains(member))
             {

@@ -121,6 +121,35 @@ public sealed class TriggerTests
         Assert.Equal("{1}", cluster.Wait(1.95)["n1", "seen"]);
     }
 
+    [Theory]
+    [InlineData("a.n > x", 4, 5)]
+    [InlineData("a.n >= x", 5, 6)]
+    [InlineData("a.n < 10 - x", 4, 5)]
+    [InlineData("a.n <= 10 - x", 5, 6)]
+    [InlineData("a.n > MAP{ 0: 0, 4: 4 }[x]", 4, 5)]
+    public void A_delay_ends_exactly_where_its_bound_passes_or_has_no_value(string condition, int within, int beyond)
+    {
+        var (program, cluster) = Start(
+            $"TRANSITION W WHEN [c N == 1, ME, NOONE] A a WHERE {condition} AFTER d @@{{ seen <- seen UNION {{ a.k }}; @@}}"
+        );
+        cluster.Deliver("n1", program.Say("n2", "n1", "A(5, 1)")).Wait(0.9);
+        Assert.Equal("{1}", cluster.Call("n1", $"set {within}").Wait(1)["n1", "seen"]);
+        cluster.Deliver("n1", program.Say("n2", "n1", "A(5, 2)")).Wait(1.5);
+        cluster.Call("n1", $"set {beyond}").Call("n1", "set 0");
+        Assert.Equal("{1}", cluster.Wait(2.4)["n1", "seen"]);
+        Assert.Equal("{1, 2}", cluster.Wait(2.5)["n1", "seen"]);
+    }
+
+    [Fact]
+    public void An_instance_that_has_fired_gives_way_to_the_next_value_of_its_name()
+    {
+        var (_, cluster) = Start(
+            "TRANSITION F FOR Int v IN { x } WHERE v >= COUNT(seen) @@{ seen <- seen UNION { v }; @@}"
+        );
+        Assert.Equal("{0, 3}", cluster.Call("n1", "set 3").Call("n1", "set 1")["n1", "seen"]);
+        Assert.Equal("{0, 2, 3}", cluster.Call("n1", "set 3").Call("n1", "set 2")["n1", "seen"]);
+    }
+
     [Fact]
     public void Delays_that_are_over_at_the_same_time_do_not_begin_anew()
     {

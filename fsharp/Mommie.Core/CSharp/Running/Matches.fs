@@ -46,6 +46,21 @@ and private Deed =
     /// takes one value after the other: the type and name of what is gone through, and what it gives to names
     | Each of CsType * string * source: CsExpr * (Binder * CsExpr) list
 
+let private isCondition (step: Step) =
+    match step.Does with
+    | Condition _ -> true
+    | _ -> false
+
+let private opposite (b: Bound) =
+    { b with
+        Operator =
+            match b.Operator with
+            | BinaryOp.Less -> BinaryOp.GreaterEqual
+            | BinaryOp.LessEqual -> BinaryOp.Greater
+            | BinaryOp.Greater -> BinaryOp.LessEqual
+            | _ -> BinaryOp.Less
+    }
+
 /// The values that make an instance, and their type.
 let instance (cx: Context) (t: Transition) : CsType * CsExpr =
     let binders = instanceBinders t |> List.distinctBy _.Name
@@ -370,6 +385,11 @@ let declaration
 
         Do(call (Member(Word "node", name)) "Add" [ Word "this"; key; translate env TInt b.Own ])
 
+    let waitFor reads groups =
+        match changes cx n reads groups with
+        | [] -> []
+        | waits -> [ Do(Invoke(Word "WaitFor", [], waits)) ]
+
     /// What the names already chosen read belongs to what a condition reads.
     let rec search (before: Reads) (isInside: bool) steps =
         match steps with
@@ -383,13 +403,24 @@ let declaration
                     match step.Bound with
                     | _ when isInside -> [ Do(Word "continue") ]
                     | Some b when Reads.isConstant before -> [ wait b; Do(Word "return") ]
-                    | _ ->
-                        match changes cx n reads step.Groups with
-                        | [] -> [ Do(Word "return") ]
-                        | waits -> [ Do(Invoke(Word "WaitFor", [], waits)); Do(Word "return") ]
+                    | _ -> waitFor reads step.Groups @ [ Do(Word "return") ]
 
                 If(negate condition, otherwise, []) :: search before isInside rest
-            | Name(b, value) -> Assign(Word(cx.Local b.Name), value) :: search reads isInside rest
+            | Name(b, value) ->
+                // With the last name the instance is known: where it has fired, no condition has to be asked.
+                let isKnown =
+                    not (isInside || isGiven || rest.IsEmpty) && List.forall isCondition rest
+
+                [
+                    Assign(Word(cx.Local b.Name), value)
+                    if isKnown then
+                        If(
+                            Invoke(Word "IsFired", [], [ instanceValue ]),
+                            waitFor reads step.Groups @ [ Do(Word "return") ],
+                            []
+                        )
+                    yield! search reads isInside rest
+                ]
             | Each(typ, each, source, names) ->
                 [
                     ForEach(
@@ -454,10 +485,15 @@ let declaration
     let waits =
         if isGiven && t.Delay.IsNone && List.isEmpty choices then
             []
+        elif t.Delay.IsNone then
+            waitFor all groups
         else
-            match changes cx n all groups with
-            | [] -> []
-            | waits -> [ Do(Invoke(Word "WaitFor", [], waits)) ]
+            // A comparison that holds before any choice is made ends the delay when its bound passes, and at no other change.
+            let first = List.takeWhile isCondition ordered
+            let others = List.filter _.Bound.IsNone first @ List.skip first.Length ordered
+
+            (first |> List.choose _.Bound |> List.map (opposite >> wait))
+            @ waitFor (others |> List.fold (fun reads s -> both reads s.Reads) nothing) groups
 
     let everything = changes cx n (both all (ofBody n t.Body)) groups
 

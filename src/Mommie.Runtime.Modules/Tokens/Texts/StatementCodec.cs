@@ -1,6 +1,4 @@
-using System.Buffers.Binary;
 using System.Diagnostics.CodeAnalysis;
-using System.Runtime.CompilerServices;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Wire;
 
@@ -14,7 +12,7 @@ internal sealed class StatementCodec(PrincipalTable principals, int recordTypes)
     // How many members all remembered sets may have together: anybody in the deployment can name new ones.
     private const int Remembered = 1 << 16;
 
-    private readonly ConditionalWeakTable<ValueSet<Principal>, byte[]> written = [];
+    private readonly List<int> sorted = [];
     private readonly Dictionary<byte[], ValueSet<Principal>> read = new(new SameBytes());
     private int remembered;
 
@@ -94,21 +92,18 @@ internal sealed class StatementCodec(PrincipalTable principals, int recordTypes)
 
     private void Write(ValueSet<Principal> set, ByteWriter writer)
     {
-        if (!written.TryGetValue(set, out var bytes))
+        sorted.Clear();
+        foreach (var member in set)
         {
-            bytes = new byte[set.Count * 2];
-            var next = bytes.AsSpan();
-            foreach (var number in set.Select(NumberOf).Order())
-            {
-                BinaryPrimitives.WriteUInt16LittleEndian(next, (ushort)number);
-                next = next[2..];
-            }
-
-            written.AddOrUpdate(set, bytes);
+            sorted.Add(NumberOf(member));
         }
 
-        writer.Short(set.Count);
-        writer.Bytes(bytes);
+        sorted.Sort();
+        writer.Short(sorted.Count);
+        foreach (var number in sorted)
+        {
+            writer.Short(number);
+        }
     }
 
     private ValueSet<Principal> SetOf(NumberSet numbers)

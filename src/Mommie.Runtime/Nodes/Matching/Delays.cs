@@ -80,7 +80,8 @@ internal sealed class Delays<TInstance>
     }
 
     /// <summary>Every instance was looked at: those that are not enabled any more wait their whole delay again.</summary>
-    internal void End()
+    /// <returns>Whether some instance still waits.</returns>
+    internal bool End()
     {
         if (ofFirst.Look != look)
         {
@@ -97,6 +98,8 @@ internal sealed class Delays<TInstance>
                 }
             }
         }
+
+        return ofFirst.Look > 0 || others?.Count > 0;
     }
 
     private struct Delay

@@ -43,11 +43,15 @@ internal sealed class Effects(INodeHost host)
         actions.Add(() => host.Emit(output));
     }
 
-    internal void Retire(Action remove, WireStatement statement) =>
+    internal void Retire<TRecord>(List<Held<TRecord>> statements, Action<Held<TRecord>> remove)
+        where TRecord : class, IRecord =>
         actions.Add(() =>
         {
-            remove();
-            host.Retire(statement);
+            foreach (var statement in statements)
+            {
+                remove(statement);
+                host.Retire(statement.Wire);
+            }
         });
 
     internal void Carry()

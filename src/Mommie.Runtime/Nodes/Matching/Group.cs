@@ -8,7 +8,9 @@ public sealed class Group<TRecord, TPart>
     where TPart : notnull
 {
     private readonly NodeCore core;
-    private readonly List<(Principal Issuer, List<Held<TRecord>> Statements)> issuers = [];
+
+    // By issuer, in the order in which the issuers came. Nearly always each has one statement.
+    private readonly List<Issued> issuers = [];
 
     internal Group(NodeCore core, TPart part)
     {
@@ -34,20 +36,17 @@ public sealed class Group<TRecord, TPart>
     {
         ArgumentNullException.ThrowIfNull(members);
         var count = 0L;
-        foreach (var (issuer, statements) in issuers)
+        foreach (var issued in issuers)
         {
-            if (!members.Contains(issuer))
+            if (
+                members.Contains(issued.First.Issuer)
+                && (
+                    core.Satisfies(condition, issued.First.Said)
+                    || (issued.Others is { } others && Any(others, condition))
+                )
+            )
             {
-                continue;
-            }
-
-            foreach (var statement in statements)
-            {
-                if (core.Satisfies(condition, statement.Said))
-                {
-                    count++;
-                    break;
-                }
+                count++;
             }
         }
 
@@ -61,7 +60,7 @@ public sealed class Group<TRecord, TPart>
     /// <returns>Whether there are.</returns>
     /// <exception cref="SpecificationException">Less than one is no quorum.</exception>
     public bool Has(long needed, ValueSet<Principal> members, Func<Said<TRecord>, bool> condition) =>
-        Count(members, condition) >= Patterns.Positive(needed);
+        issuers.Count >= Patterns.Positive(needed) && Count(members, condition) >= needed;
 
     /// <summary>The quorums that a pattern with a bound issuer set or a bound map can choose.</summary>
     /// <param name="members">The set out of which issuers are taken.</param>
@@ -77,16 +76,17 @@ public sealed class Group<TRecord, TPart>
     )
     {
         var choices = new List<KeyValuePair<Principal, List<TRecord>>>();
-        foreach (var (issuer, statements) in issuers.Where(i => members.Contains(i.Issuer)))
+        foreach (var (first, others) in issuers.Where(i => members.Contains(i.First.Issuer)))
         {
-            var records = statements
+            var records = (others ?? [])
+                .Prepend(first)
                 .Where(s => core.Satisfies(condition, s.Said))
                 .Select(s => s.Record)
                 .Distinct()
                 .ToList();
             if (records.Count > 0)
             {
-                choices.Add(new(issuer, records));
+                choices.Add(new(first.Issuer, records));
             }
         }
 
@@ -105,35 +105,55 @@ public sealed class Group<TRecord, TPart>
 
     internal void Add(Held<TRecord> statement)
     {
-        foreach (var (issuer, statements) in issuers)
+        var at = IndexOf(statement.Issuer);
+        if (at < 0)
         {
-            if (issuer == statement.Issuer)
-            {
-                statements.Add(statement);
-                return;
-            }
+            issuers.Add(new(statement, null));
+            return;
         }
 
-        issuers.Add((statement.Issuer, [statement]));
+        var others = issuers[at].Others ?? [];
+        others.Add(statement);
+        issuers[at] = issuers[at] with { Others = others };
     }
 
     // Whether nothing is left.
     internal bool Remove(Held<TRecord> statement)
     {
-        for (var i = 0; i < issuers.Count; i++)
+        if (IndexOf(statement.Issuer) is var at and >= 0)
         {
-            if (issuers[i].Issuer == statement.Issuer)
+            var (first, others) = issuers[at];
+            if (first != statement)
             {
-                issuers[i].Statements.Remove(statement);
-                if (issuers[i].Statements.Count == 0)
-                {
-                    issuers.RemoveAt(i);
-                }
-
-                break;
+                others?.Remove(statement);
+            }
+            else if (others is [var next, ..])
+            {
+                others.RemoveAt(0);
+                issuers[at] = new(next, others);
+            }
+            else
+            {
+                issuers.RemoveAt(at);
             }
         }
 
         return issuers.Count == 0;
     }
+
+    private bool Any(List<Held<TRecord>> statements, Func<Said<TRecord>, bool> condition) =>
+        statements.Exists(s => core.Satisfies(condition, s.Said));
+
+    private int IndexOf(Principal issuer)
+    {
+        var at = issuers.Count - 1;
+        while (at >= 0 && issuers[at].First.Issuer != issuer)
+        {
+            at--;
+        }
+
+        return at;
+    }
+
+    private readonly record struct Issued(Held<TRecord> First, List<Held<TRecord>>? Others);
 }

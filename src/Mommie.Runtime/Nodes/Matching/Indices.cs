@@ -33,7 +33,7 @@ public sealed class Index<TElement, TKey>(NodeCore core, Func<TElement, TKey> ke
         if (core.TryValue(key, element, out var value))
         {
             ref var list = ref CollectionsMarshal.GetValueRefOrAddDefault(elements, value, out _);
-            (list ??= []).Add(element);
+            (list ??= new(1)).Add(element);
         }
     }
 

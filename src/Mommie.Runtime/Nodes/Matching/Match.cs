@@ -78,9 +78,9 @@ public abstract class Match<TInstance>(Transition<TInstance> transition) : Match
         finally
         {
             // A search that has found what fires now leaves out the rest: the match is looked at again after the firing.
-            if (!isChosen)
+            if (!isChosen && delays?.End() == false)
             {
-                delays?.End();
+                delays = null;
             }
         }
 

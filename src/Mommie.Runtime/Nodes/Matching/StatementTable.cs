@@ -37,6 +37,9 @@ public abstract class StatementTable
 public sealed class StatementTable<TRecord> : StatementTable
     where TRecord : class, IRecord
 {
+    private const int RecentRecords = 256;
+    private const int LongestRecent = 1024;
+
     private readonly Dictionary<WireStatement, Held<TRecord>> statements = [];
     private readonly Dictionary<int, object> indices = [];
     private readonly Dictionary<int, Func<Said<TRecord>, bool>> filters = [];
@@ -44,6 +47,7 @@ public sealed class StatementTable<TRecord> : StatementTable
     private readonly NodeCore core;
     private readonly int number;
     private readonly Format<TRecord> format;
+    private (WireStatement? Statement, TRecord Record)[]? recent;
 
     /// <summary>Makes an empty table.</summary>
     /// <param name="core">The node.</param>
@@ -166,14 +170,8 @@ public sealed class StatementTable<TRecord> : StatementTable
     /// <param name="isLasting">Whether the pattern says the same for good, so that what comes later is not taken in.</param>
     public void Retire(int site, Func<Said<TRecord>, bool> condition, bool isLasting)
     {
-        foreach (var statement in statements.Values)
-        {
-            if (!statement.IsRetired && core.Satisfies(condition, statement.Said))
-            {
-                core.Retire(() => Remove(statement), statement.Wire);
-            }
-        }
-
+        var leaving = statements.Values.Where(s => !s.IsRetired && core.Satisfies(condition, s.Said)).ToList();
+        core.Retire(leaving, Remove);
         if (isLasting)
         {
             core.Then(() => filters[site] = condition);
@@ -200,7 +198,7 @@ public sealed class StatementTable<TRecord> : StatementTable
             return Intake.NotNeeded;
         }
 
-        if (!TryRead(statement.Record.Span, out var record))
+        if (!TryRead(statement, out var record))
         {
             return Intake.Malformed;
         }
@@ -313,9 +311,29 @@ public sealed class StatementTable<TRecord> : StatementTable
         return false;
     }
 
-    private bool TryRead(ReadOnlySpan<byte> bytes, [NotNullWhen(true)] out TRecord? record)
+    // The issuers of a quorum say the same bytes at about the same time: they are read once, and held as one record.
+    private bool TryRead(WireStatement statement, [NotNullWhen(true)] out TRecord? record)
     {
+        var bytes = statement.Record.Span;
+        recent ??= new (WireStatement?, TRecord)[RecentRecords];
+        ref var known = ref recent[statement.RecordHash & (RecentRecords - 1)];
+        if (known.Statement?.RecordHash == statement.RecordHash && known.Statement.Record.Span.SequenceEqual(bytes))
+        {
+            record = known.Record;
+            return true;
+        }
+
         var reader = new WireReader(bytes, core.Principals);
-        return format.TryRead(ref reader, out record) && reader.Rest.IsEmpty;
+        if (!format.TryRead(ref reader, out record) || !reader.Rest.IsEmpty)
+        {
+            return false;
+        }
+
+        if (bytes.Length <= LongestRecent)
+        {
+            known = (statement, record);
+        }
+
+        return true;
     }
 }

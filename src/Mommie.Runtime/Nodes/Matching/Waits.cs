@@ -42,15 +42,15 @@ public abstract class Waiting
 /// <param name="core">The node.</param>
 public sealed class Waits(NodeCore core) : Waiting(core)
 {
-    private readonly List<Waiting> followers = [];
-    private List<(Match Match, int Ticket)> waiting = [];
-    private List<(Match Match, int Ticket)> woken = [];
+    // Each group of statements has one of these for as long as it is held, and mostly nobody waits there.
+    private Waiting[] followers = [];
+    private List<(Match Match, int Ticket)>? waiting;
     private int sweepAt = 16;
 
     /// <summary>What the matches wait for has changed: they are tried again before anything else fires.</summary>
     public void Changed()
     {
-        if (waiting.Count > 0)
+        if (waiting is not null)
         {
             Mark();
         }
@@ -61,10 +61,11 @@ public sealed class Waits(NodeCore core) : Waiting(core)
         }
     }
 
-    internal void Follow(Waiting follower) => followers.Add(follower);
+    internal void Follow(Waiting follower) => followers = [.. followers, follower];
 
     internal void Add(Match match)
     {
+        waiting ??= new(1);
         if (waiting.Count >= sweepAt)
         {
             waiting.RemoveAll(w => w.Match.Ticket != w.Ticket);
@@ -76,13 +77,12 @@ public sealed class Waits(NodeCore core) : Waiting(core)
 
     private protected override void WakeAll()
     {
-        (waiting, woken) = (woken, waiting);
+        var woken = waiting ?? [];
+        waiting = null;
         foreach (var (match, ticket) in woken)
         {
             Consider(match, ticket);
         }
-
-        woken.Clear();
     }
 }
 
@@ -137,6 +137,15 @@ public sealed class Thresholds<TKey> : Waiting
             waiting[key] = queue = new();
         }
 
+        // Who waits elsewhere too leaves its place here behind when it is woken there.
+        if (queue.Count >= 16 && queue.Count == queue.EnsureCapacity(0))
+        {
+            var left = queue.UnorderedItems.Where(w => w.Element.Match.Ticket == w.Element.Ticket).ToList();
+            queue.Clear();
+            queue.EnsureCapacity(2 * left.Count);
+            queue.EnqueueRange(left);
+        }
+
         queue.Enqueue((match, match.Ticket), isLargestFirst ? ~number : number);
     }
 
@@ -144,11 +153,13 @@ public sealed class Thresholds<TKey> : Waiting
     {
         foreach (var (key, queue) in waiting)
         {
-            if (queue.Count > 0 && core.TryValue(bound, key, out var now))
+            if (queue.Count > 0)
             {
+                // A bound without a value ends every delay that depends on it.
+                var hasValue = core.TryValue(bound, key, out var now);
                 while (
                     queue.TryPeek(out var next, out var number)
-                    && (next.Match.Ticket != next.Ticket || holds(isLargestFirst ? ~number : number, now))
+                    && (!hasValue || holds(isLargestFirst ? ~number : number, now))
                 )
                 {
                     queue.Dequeue();
