@@ -76,9 +76,9 @@ type private Telling(world: World) =
             (principals s.Auditors)
             (value (TRecord s.Record) s.Value)
 
-    /// What the application answered in a step. Nothing is answered by RESTORES.
-    member _.Answers(s: Step) =
-        s.Answers
+    /// What the application answered in a step, or at the start. Nothing is answered by RESTORES.
+    member _.Answers(answers: Answer list) =
+        answers
         |> List.choose (fun a ->
             match world.Program.Externs |> List.tryFind (fun e -> e.Name = a.Extern) with
             | Some e when e.Parameters.Length = a.Arguments.Length ->
@@ -191,9 +191,9 @@ type private Replayer(started: Started, recording: Recording) =
     let functions = Dictionary<Value, Value>()
 
     do
-        for s in recording.Trace.Steps do
+        for answers in recording.Trace.Start.Answers :: (recording.Trace.Steps |> List.map _.Answers) do
             try
-                for struct (name, args, value) in telling.Answers s do
+                for struct (name, args, value) in telling.Answers answers do
                     if isPure name then
                         functions.TryAdd(Evaluate.pureCall name args, value) |> ignore
             with Wrong _ ->
@@ -209,8 +209,8 @@ type private Replayer(started: Started, recording: Recording) =
         + ")"
 
     /// The application is believed, but for a PURE function that answers the same call in two ways.
-    let believed (s: Step) =
-        let answers = telling.Answers s
+    let believed (told: Answer list) =
+        let answers = telling.Answers told
 
         for struct (name, args, value) in answers do
             match functions.TryGetValue(Evaluate.pureCall name args) with
@@ -240,7 +240,7 @@ type private Replayer(started: Started, recording: Recording) =
 
     // The states after a step of the machine that is as told; otherwise what differs where least does.
     let successors (move: Firing.StepId) (frontier: State list) (s: Step) : Result<State list, string list option> =
-        machine.Told <- believed s
+        machine.Told <- believed s.Answers
         let next = Dictionary<uint64, State>()
         let mutable closest: string list option = None
 
@@ -402,9 +402,26 @@ type private Replayer(started: Started, recording: Recording) =
             let instance = world.Instances[move.Instance]
             let t = instance.Plan.Transitions[move.Transition].Transition
             let frontier = frontier |> List.map (called instance t s)
-            let s = telling.Step(s, bindersOf t)
 
-            match successors move frontier s with
+            machine.Sought <-
+                [
+                    for b in t.When |> List.choose _.Binder do
+                        for x in s.Bindings do
+                            if x.Name = b.Name then
+                                b.Name, telling.Value b.Type x.Value
+                ]
+
+            let s = telling.Step(s, bindersOf t)
+            let sought = successors move frontier s
+            machine.Sought <- []
+
+            // What is wrong is told by the closest of all matches.
+            match
+                (if Result.isOk sought then
+                     sought
+                 else
+                     successors move frontier s)
+            with
             | Ok next -> Ok next
             | Error(Some found) ->
                 Error
@@ -506,7 +523,10 @@ type private Replayer(started: Started, recording: Recording) =
                 let states = List<State>()
                 let mutable difference = "the program has no such start"
 
-                initial started placements (fun s ->
+                let ctx = context started
+                ctx.Told <- believed recording.Trace.Start.Answers
+
+                initialIn ctx started placements (fun s ->
                     let _, told = TraceBuilder.start world s
 
                     let isSo (c: Change, v: Datum) =
@@ -525,11 +545,12 @@ type private Replayer(started: Started, recording: Recording) =
             Error message
 
 /// Holds a trace of a real run against its program: what could fire next, were delays over, or the first step that the program does not have.
-/// `claim` says why a last state does not violate what the trace says.
+/// `progress` takes the number of each step. `claim` says why a last state does not violate what the trace says.
 let replay
     (program: Program)
     (model: Model)
     (recording: Recording)
+    (progress: int -> unit)
     (claim: Started -> State -> string option)
     : Result<Result<string list, Refusal>, Diagnostic list> =
     let plan = Plan.make Set.empty program (unbounded model)
@@ -570,6 +591,8 @@ let replay
                                     Message = claims.Head.Value
                                 }
                     | s :: rest ->
+                        progress at
+
                         match replayer.Step(frontier, s) with
                         | Ok next -> go (at + 1) next rest
                         | Error reason -> refused at reason

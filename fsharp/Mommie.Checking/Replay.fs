@@ -232,7 +232,11 @@ let private run (started: Started) placements (recording: Recording) : Outcome =
 
 /// Holds a trace against its program. The errors are of the program or MODEL, or say what of the trace's first line is not theirs.
 /// Beside it, of a run of real nodes that is accepted: what could fire next without a call and without waiting.
-let replayToEnd (program: Program) (recording: Recording) : Result<Outcome * string list, Diagnostic list> =
+let replayToEnd
+    (progress: int -> unit)
+    (program: Program)
+    (recording: Recording)
+    : Result<Outcome * string list, Diagnostic list> =
     let model = program.Models |> List.tryFind (fun m -> m.Name = recording.Model)
 
     let reductions =
@@ -299,7 +303,7 @@ let replayToEnd (program: Program) (recording: Recording) : Result<Outcome * str
     match model with
     | Some model when unknown.IsEmpty && recording.Open ->
         guarded model (fun () ->
-            OpenRun.replay program model recording (fun started state -> claim started recording state None)
+            OpenRun.replay program model recording progress (fun started state -> claim started recording state None)
             |> Result.map (fun run ->
                 match run with
                 | Ok next -> Outcome.Accepted, next
@@ -334,4 +338,4 @@ let replayToEnd (program: Program) (recording: Recording) : Result<Outcome * str
 
 /// Holds a trace against its program, as `replayToEnd`.
 let replay (program: Program) (recording: Recording) : Result<Outcome, Diagnostic list> =
-    replayToEnd program recording |> Result.map fst
+    replayToEnd ignore program recording |> Result.map fst

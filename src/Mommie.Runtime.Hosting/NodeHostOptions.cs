@@ -28,6 +28,12 @@ public sealed record NodeHostOptions
     /// <summary>Whether the node can start again.</summary>
     public LogMode LogMode { get; init; }
 
+    /// <summary>
+    /// The file into which the node writes all its steps, for <c>mommie replay</c>; null for none. Each start writes it anew: a node
+    /// that plays its log tells those steps, too.
+    /// </summary>
+    public string? Trace { get; init; }
+
     /// <summary>Room and time for others.</summary>
     public HostLimits Limits { get; init; } = new();
 }

@@ -52,7 +52,7 @@ public sealed class FailingRun
             new(system.Program.Name, file, text, ModelName, Liars)
             {
                 Stopping = run.Faults.Stopping,
-                Setting = system.NewJudge().Model(ModelName),
+                Setting = system.Program.Model(ModelName, system.Setting),
                 Violated = Violation.Kind == "assertion" ? null : (Violation.Kind, Violation.Name, Violation.Message),
             }
         )

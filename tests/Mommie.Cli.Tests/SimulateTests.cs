@@ -115,6 +115,25 @@ public sealed class SimulateTests
         Assert.Equal(0, json.RootElement.GetProperty("notChecked").GetArrayLength());
     }
 
+    // Fields that travel by their hashes are sent again out of their order, which a log has to remember.
+    [Theory]
+    [InlineData("group", true)]
+    [InlineData("none", false)]
+    public void Nodes_with_logs_start_again_and_lose_nothing(string mode, bool restarts)
+    {
+        using var scratch = new Scratch();
+        var run = Simulate(
+            scratch,
+            "PrimaryBackup/PrimaryBackupRepaired",
+            "referenced",
+            "",
+            $"--steps {LongSteps ?? "20000"} --log-mode {mode}"
+        );
+        Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
+        using var json = JsonDocument.Parse(run.Output);
+        Assert.Equal(restarts, json.RootElement.GetProperty("restarts").GetInt64() > 0);
+    }
+
     [Fact]
     public async Task One_seed_is_one_run_in_every_process()
     {

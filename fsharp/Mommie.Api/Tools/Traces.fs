@@ -27,9 +27,14 @@ type ReplayReport =
 type Traces =
 
     /// Reads a trace file. Bad input is a report with errors.
-    static member Read(source: SourceText) : TraceReport =
-        match TraceFile.read source.Path source.Text with
-        | Ok recording -> Convert.recording source.Path recording
+    static member Read(source: SourceText) : TraceReport = Traces.ReadMerged [| source |]
+
+    /// Reads one trace file, or those of several nodes as one run. Bad input is a report with errors.
+    static member ReadMerged(sources: IReadOnlyList<SourceText>) : TraceReport =
+        let source = sources[0]
+
+        match TraceSources.read (List.ofSeq sources) with
+        | Ok run -> Convert.recording source.Path run.Recording
         | Error problems ->
             { Convert.recording
                   source.Path
@@ -54,9 +59,18 @@ type Traces =
 
     /// Holds a trace file against a program.
     static member Replay(program: SourceText, trace: SourceText) : ReplayReport =
+        Traces.ReplayMerged(program, [| trace |], (fun _ _ -> ()))
+
+    /// Holds one trace file, or those of several nodes as one run, against a program. Of a run of real nodes `progress` takes the number of each step, and
+    /// how many there are.
+    static member ReplayMerged
+        (program: SourceText, traces: IReadOnlyList<SourceText>, progress: System.Action<int, int>)
+        : ReplayReport =
+        let trace = traces[0]
+
         // A run whose principals and constants are those of no MODEL brings its own.
         let loaded =
-            match TraceFile.ownModel trace.Text with
+            match TraceFile.headerText "setting" trace.Text with
             | "" -> Load.program program
             | model ->
                 Load.program
@@ -75,30 +89,36 @@ type Traces =
                 Verdict = Verdict.Error
             }
 
-        match loaded.Program, TraceFile.read trace.Path trace.Text with
+        match loaded.Program, TraceSources.read (List.ofSeq traces) with
         | None, Ok _ -> refused loaded.Diagnostics
         | None, Error problems -> refused (loaded.Diagnostics @ problems)
         | Some _, Error problems -> refused problems
-        | Some typed, Ok recording ->
+        | Some typed, Ok run ->
+            let recording = run.Recording
+            let steps = recording.Trace.Steps.Length
+            let everybody = List.collect snd recording.Principals
+
+            // A generated node knows the hash of its program, not the text.
+            let isSame =
+                match TraceFile.headerText "programHash" trace.Text with
+                | "" -> recording.Hash = "" || recording.Hash = TraceFile.hash program.Text
+                | hash ->
+                    (Load.program program).Written
+                    |> Option.map Mommie.Core.Syntax.Identity.programHash
+                        =
+                        Some hash
+
             let changed =
-                if recording.Hash = "" || recording.Hash = TraceFile.hash program.Text then
-                    []
+                if isSame then
+                    run.Warnings
                 else
                     [
+                        yield! run.Warnings
                         Mommie.Core.Text.Diagnostic.warning
                             "MOM4103"
                             (Load.wholeFile trace.Path)
                             $"the trace was made from another text than that of {program.Path}"
                     ]
-
-            // A blank line is no step: the line of each is found by counting those that are not.
-            let lineOf step =
-                trace.Text.Split '\n'
-                |> Array.indexed
-                |> Array.filter (fun (_, l) -> l.Trim() <> "")
-                |> Array.tryItem step
-                |> Option.map (fun (i, _) -> i + 1)
-                |> Option.defaultValue 1
 
             let placed (d: Mommie.Core.Text.Diagnostic) =
                 if d.Span.File = "" then
@@ -108,11 +128,9 @@ type Traces =
                 else
                     d
 
-            match Replay.replayToEnd typed recording with
+            match Replay.replayToEnd (fun at -> progress.Invoke(at, steps)) typed recording with
             | Error problems -> refused (changed @ List.map placed problems)
             | Ok(outcome, enabled) ->
-                let steps = recording.Trace.Steps.Length
-
                 let complaint =
                     match outcome with
                     | Replay.Outcome.Accepted -> []
@@ -124,24 +142,27 @@ type Traces =
                                 "the end"
                             else
                                 let s = recording.Trace.Steps[r.Step - 1]
-                                $"step {r.Step}, {s.Node}: {s.Transition},"
 
-                        let line = lineOf (min r.Step steps)
+                                if s.Transition = "" then
+                                    $"step {r.Step}, at {s.Node},"
+                                else
+                                    $"step {r.Step}, {s.Node}: {s.Transition},"
 
-                        [
+                        let told = run.Place(min r.Step steps)
+
+                        let at span =
                             Mommie.Core.Text.Diagnostic.error
                                 "MOM4102"
-                                r.Span
+                                span
                                 $"{what} is not what the program does: {r.Message}"
-                            |> Mommie.Core.Text.Diagnostic.withRelated
-                                { Mommie.Core.Text.Span.none with
-                                    File = trace.Path
-                                    StartLine = line
-                                    StartColumn = 1
-                                    EndLine = line
-                                    EndColumn = 1
-                                }
-                                "the trace says so here"
+
+                        [
+                            // The MODEL that a trace brings along stands in no file.
+                            if r.Span.StartLine > program.Text.TrimEnd().Split('\n').Length then
+                                at told
+                            else
+                                at r.Span
+                                |> Mommie.Core.Text.Diagnostic.withRelated told "the trace says so here"
                         ]
 
                 {
@@ -149,7 +170,11 @@ type Traces =
                     Steps = steps
                     Enabled = Array.ofList enabled
                     Model = recording.Model
-                    Nodes = Array.ofList recording.Nodes
+                    Nodes =
+                        if set everybody = set recording.Nodes then
+                            [||]
+                        else
+                            Array.ofList recording.Nodes
                     Diagnostics = Convert.diagnostics (changed @ complaint)
                     Verdict = if complaint.IsEmpty then Verdict.Ok else Verdict.Refuted
                 }

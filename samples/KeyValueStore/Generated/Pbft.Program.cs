@@ -51,6 +51,10 @@ public sealed class PbftProgram : NodeProgram
         ];
 
     /// <inheritdoc/>
+    public override IReadOnlyList<(string Name, IReadOnlyList<string> Constants)> OpaqueTypes =>
+        [("Op", []), ("Result", []), ("AppState", [])];
+
+    /// <inheritdoc/>
     public override INodeCore Create(
         NodeSetting setting,
         Principal me,
@@ -62,6 +66,11 @@ public sealed class PbftProgram : NodeProgram
         var formats = new PbftFormats(setting, application as IPbftFormats ?? standIn);
         standIn.Use(formats.Constants);
         var externs = application as IPbftExterns ?? standIn;
+        if (setting.Answered is not null)
+        {
+            externs = new PbftTracedExterns(externs, setting);
+        }
+
         if (formats.Constants.C.Contains(me))
         {
             var node = new ClientCore(formats, me, externs, host);
@@ -114,6 +123,17 @@ public interface IPbftExterns
 
     /// <summary>EXTERN RESTORES restore (Pbft.mommie:22).</summary>
     void Restore(AppState s);
+}
+
+/// <summary>Tells a trace what the application answers.</summary>
+internal sealed class PbftTracedExterns(IPbftExterns application, NodeSetting setting)
+    : global::Mommie.Runtime.Nodes.TracedExterns<IPbftExterns>(application, setting), IPbftExterns
+{
+    Result IPbftExterns.Execute(Request m) => base.Answered("execute", base.Application.Execute(m), m);
+
+    AppState IPbftExterns.Snapshot() => base.Answered("snapshot", base.Application.Snapshot());
+
+    void IPbftExterns.Restore(AppState s) => base.Application.Restore(s);
 }
 
 /// <summary>What every expression of PROGRAM Pbft may use.</summary>

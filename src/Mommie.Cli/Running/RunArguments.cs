@@ -11,7 +11,10 @@ namespace Mommie.Cli.Running;
 internal sealed class RunArguments
 {
     private readonly Option<long?> clients = Number("--clients", "How many clients call at the same time (default: 4)");
-    private readonly Option<long?> requests = Number("--requests", "End after this many calls (default: 1000)");
+    private readonly Option<long?> requests = Number(
+        "--requests",
+        "End after this many calls (default: 1000, with --trace 100)"
+    );
 
     private readonly Option<string?> seconds = new("--seconds") { Description = "End after this time", HelpName = "S" };
 
@@ -28,6 +31,12 @@ internal sealed class RunArguments
     {
         Description = "Write a page with plots of the run into this file",
         HelpName = "OUT",
+    };
+
+    private readonly Option<string?> traces = new("--trace")
+    {
+        Description = "Write the steps of each node into this directory, for trace and replay",
+        HelpName = "DIR",
     };
 
     private readonly Option<LogMode?> logMode = new("--log-mode")
@@ -83,6 +92,7 @@ internal sealed class RunArguments
         command.Add(room);
         command.Add(log);
         command.Add(html);
+        command.Add(traces);
         command.Validators.Add(result =>
         {
             if (faults.NeedsLog(result) && result.GetValue(logMode) == LogMode.None)
@@ -107,6 +117,7 @@ internal sealed class RunArguments
             Time = parse.GetValue(seconds) is { } time ? SecondsOf(time) : null,
             Faults = faults.Read(parse),
             Links = faults.ReadLinks(parse),
+            Traces = parse.GetValue(traces),
             Html = parse.GetValue(html),
             LogMode = parse.GetValue(logMode) ?? (faults.NeedsLog(parse) ? LogMode.Group : LogMode.None),
             Calls = parse.GetValue(calls),

@@ -28,6 +28,9 @@ internal sealed record RunOptions
     /// <summary>Where a page about the run goes; null where none is wanted.</summary>
     internal string? Html { get; init; }
 
+    /// <summary>The directory for the trace of each node; null where none are wanted.</summary>
+    internal string? Traces { get; init; }
+
     /// <summary>What nodes keep on disk.</summary>
     internal LogMode LogMode { get; init; }
 

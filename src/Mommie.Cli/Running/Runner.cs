@@ -46,6 +46,7 @@ internal sealed class Runner(Session session, RunOptions options, ProgressLine p
             options.Log
         )
         {
+            Traces = options.Traces is { } traces ? Path.GetFullPath(traces) : null,
             LogMode = options.LogMode,
             IssuerBytes = options.IssuerBytes,
             Mechanisms = options.Mechanisms is { } path ? Path.GetFullPath(path) : null,
@@ -75,7 +76,12 @@ internal sealed class Runner(Session session, RunOptions options, ProgressLine p
             results.Load = await new Load(cluster, BeginAsync, () => faults.IsBroken, progress.Show).RunAsync(
                 casting.Clients!.Inputs[0].Name,
                 options.Call,
-                options.Requests ?? (options.Time is null ? 1000 : long.MaxValue),
+                options.Requests
+                    ?? (
+                        options.Time is not null ? long.MaxValue
+                        : options.Traces is null ? 1000
+                        : 100
+                    ),
                 options.Time,
                 (2 * longest) + (options.Faults.Any(f => f.For is not null) ? ReconnectTime : TimeSpan.FromSeconds(1)),
                 session.Terminal.Interrupted

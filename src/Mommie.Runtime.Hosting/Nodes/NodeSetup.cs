@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Mommie.Runtime.Hosting.Nodes;
+using Mommie.Runtime.Hosting.Observing;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Modules.Plans;
@@ -65,6 +66,9 @@ public sealed record NodeSetup
     /// <summary>The log.</summary>
     public ILogger Logger { get; init; } = NullLogger.Instance;
 
+    /// <summary>Where the steps of the node go; null where it tells none.</summary>
+    internal TraceFile? Trace { get; init; }
+
     /// <summary>Makes a node of the directory that <c>mommie keys</c> wrote for it.</summary>
     /// <param name="program">The generated program.</param>
     /// <param name="options">The directory, and whose it is.</param>
@@ -80,9 +84,13 @@ public sealed record NodeSetup
             throw new SettingException(error);
         }
 
+        // Who runs no NODE takes no steps.
+        var role = directory.Plan.Principals.FirstOrDefault(p => p.Name == options.Self)?.Role;
+        var trace = options.Trace is { } path && program.Roles.Any(r => r.Name == role) ? new TraceFile(path) : null;
         IStatementLog? log = null;
         if (options.LogMode == LogMode.Group && !directory.OpenLog(out log, out error))
         {
+            trace?.Dispose();
             directory.Dispose();
             throw new SettingException(error);
         }
@@ -103,6 +111,7 @@ public sealed record NodeSetup
             Channel = directory.Channel,
             Directory = directory,
             Log = log,
+            Trace = trace,
             AllowUnproved = options.AllowUnproved,
             Limits = options.Limits,
         };
@@ -127,21 +136,34 @@ public sealed record NodeSetup
     internal INodeCore CreateCore(INodeHost host)
     {
         var principal = Plan.Principals.FirstOrDefault(p => p.Name == Self.Name);
-        return principal is not null && Program.Roles.All(r => r.Name != principal.Role)
-            ? new PartyCore(Self, principal.Role)
-            : Program.Create(Setting(), Self, Application, host);
+        if (principal is not null && Program.Roles.All(r => r.Name != principal.Role))
+        {
+            return new PartyCore(Self, principal.Role);
+        }
+
+        var trace = Trace is null
+            ? null
+            : new HostedTrace(Program, Setting(), Self, Plan.Epoch, line => Trace.Write(line, Logger, Self));
+        var core = Program.Create(Setting(trace is null ? null : trace.Answered), Self, Application, host);
+        if (trace is not null)
+        {
+            (core as NodeCore ?? throw new SettingException("only generated nodes write a trace")).Witness = trace;
+        }
+
+        return core;
     }
 
     /// <summary>Lets go of keys, certificates and the log.</summary>
     internal void Release()
     {
         Log?.Dispose();
+        Trace?.Dispose();
         (Notary as IDisposable)?.Dispose();
         Channel?.Dispose();
     }
 
     /// <summary>What the program leaves to this deployment.</summary>
-    internal NodeSetting Setting() =>
+    internal NodeSetting Setting(Action<ExternCall>? answered = null) =>
         new()
         {
             Principals = [.. Plan.Principals.Select(p => new Principal(p.Name))],
@@ -151,6 +173,7 @@ public sealed record NodeSetup
             ),
             Constants = Plan.Constants,
             Assertions = Assertions,
+            Answered = answered,
             BudgetPerIssuer = Limits.IssuerBytes,
             Durations = Plan.Timeouts.ToDictionary(t => t.Key, t => TimeSpan.FromMicroseconds(t.Value) * Patience()),
         };

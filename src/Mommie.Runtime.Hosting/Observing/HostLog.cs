@@ -62,6 +62,9 @@ internal static partial class HostLog
 
     [LoggerMessage(16, LogLevel.Error, "{Node} does not take a call of {Input}: {Reason}")]
     public static partial void CallRefused(ILogger logger, Principal node, string input, string reason);
+
+    [LoggerMessage(17, LogLevel.Error, "{Node} goes on without its trace, which cannot be written: {Reason}")]
+    public static partial void TraceEnded(ILogger logger, Principal node, string reason);
 }
 
 /// <summary>Lets one message of a kind into the log each second, whatever others do.</summary>

@@ -17,6 +17,27 @@ public abstract class NodeProgram
     /// <summary>The roles whose principals run a NODE, by the name of the role's type, with their ports.</summary>
     public abstract IReadOnlyList<NodeRole> Roles { get; }
 
+    /// <summary>The opaque types, each with the constants whose values are of it.</summary>
+    public virtual IReadOnlyList<(string Name, IReadOnlyList<string> Constants)> OpaqueTypes => [];
+
+    /// <summary>
+    /// Principals and constants as a MODEL, so that the reference semantics can look at a run: opaque types have the values that
+    /// constants name, and one more.
+    /// </summary>
+    /// <param name="name">The name of the MODEL.</param>
+    /// <param name="setting">The principals and constants.</param>
+    /// <returns>The MODEL, as the language writes it.</returns>
+    public string Model(string name, NodeSetting setting)
+    {
+        ArgumentNullException.ThrowIfNull(setting);
+        var sets = setting.Members.Select(m => $"{m.Key} = {{ {string.Join(", ", m.Value)} }};");
+        var constants = setting.Constants.Select(c => $"{c.Key} = {c.Value};");
+        var carriers = OpaqueTypes.Select(t =>
+            $"{t.Name} = {{ {string.Join(", ", t.Constants.Select(c => setting.Constants[c]).Append("any" + t.Name).Distinct())} }};"
+        );
+        return $"MODEL {name} {{ {string.Join(" ", sets.Concat(carriers).Concat(constants))} }}";
+    }
+
     /// <summary>Makes a node.</summary>
     /// <param name="setting">The constants and principals.</param>
     /// <param name="me">The node.</param>
@@ -61,6 +82,9 @@ public sealed class NodeSetting
     /// stops its node instead of doing nothing.
     /// </summary>
     public Assertions Assertions { get; init; } = Assertions.On();
+
+    /// <summary>Takes each answer of the application, for a trace; null where nobody wants them.</summary>
+    public Action<ExternCall>? Answered { get; init; }
 
     /// <summary>How many bytes of statements a node keeps of one issuer before it refuses new ones.</summary>
     public long BudgetPerIssuer { get; init; } = 64L << 20;

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Mommie.Runtime.Nodes;
 
 /// <summary>What a trace says of its run.</summary>
@@ -27,13 +25,9 @@ public sealed record NodeRun(string Program, string File, string Text, string Mo
 /// Keeps a run of several nodes in one process, to be written as a trace that <c>mommie replay</c> holds against the program.
 /// </summary>
 /// <param name="run">What the trace says of the run.</param>
-public sealed class NodeTrace(NodeRun run) : INodeWitness
+public sealed class NodeTrace(NodeRun run) : TraceWitness(new(Show.Text))
 {
-    private readonly TraceLines lines = new(Show.Text);
-    private readonly Lock gate = new();
-    private readonly HashSet<Statement> published = [];
     private readonly List<(Principal Node, string Name, object Value)> initial = [];
-    private readonly HashSet<Principal> nodes = [];
     private readonly List<string> steps = [];
 
     /// <summary>
@@ -42,74 +36,14 @@ public sealed class NodeTrace(NodeRun run) : INodeWitness
     /// </summary>
     public Func<IReadOnlyList<ExternCall>>? Answers { get; init; }
 
-    /// <inheritdoc/>
-    public void Fired(NodeFiring firing)
-    {
-        ArgumentNullException.ThrowIfNull(firing);
-        lock (gate)
-        {
-            // INIT fires first: what the variables are before it is how the node starts.
-            if (nodes.Add(firing.Node))
-            {
-                initial.AddRange(firing.Before.Select(v => (firing.Node, v.Name, v.Value)));
-            }
-
-            var isInit = firing.Transition == "INIT";
-            Add(
-                isInit ? "init" : "transition",
-                firing.Node,
-                isInit ? "INIT" : firing.Transition,
-                json =>
-                {
-                    if (Answers?.Invoke() is { Count: > 0 } answers)
-                    {
-                        lines.WriteAnswers(json, answers);
-                    }
-
-                    // A statement published again is the one that is there.
-                    lines.WriteFiring(json, firing, firing.Published.Where(published.Add));
-                }
-            );
-        }
-    }
-
-    /// <inheritdoc/>
-    public void Held(Principal node, Statement statement)
-    {
-        ArgumentNullException.ThrowIfNull(statement);
-        lock (gate)
-        {
-            Add("deliver", node, "", json => lines.WriteStatements(json, "used", [statement]));
-        }
-    }
-
-    /// <inheritdoc/>
-    public void Called(Principal node, NodeCall call)
-    {
-        ArgumentNullException.ThrowIfNull(call);
-        lock (gate)
-        {
-            Add("call", node, call.Port, json => lines.WriteValues(json, "arguments", call.Arguments));
-        }
-    }
-
-    /// <inheritdoc/>
-    public void Dropped(Principal node, string input)
-    {
-        lock (gate)
-        {
-            Add("drop", node, input, static _ => { });
-        }
-    }
-
     /// <summary>Writes the run as it is so far.</summary>
     /// <param name="writer">Where the lines go. It is not closed here.</param>
     public void WriteTo(TextWriter writer)
     {
         ArgumentNullException.ThrowIfNull(writer);
-        lock (gate)
+        lock (Gate)
         {
-            writer.Write(lines.Header(run, initial) + "\n");
+            writer.Write(Lines.Header(run, initial) + "\n");
             foreach (var step in steps)
             {
                 writer.Write(step + "\n");
@@ -117,6 +51,10 @@ public sealed class NodeTrace(NodeRun run) : INodeWitness
         }
     }
 
-    private void Add(string kind, Principal node, string transition, Action<Utf8JsonWriter> rest) =>
-        steps.Add(TraceLines.Step(steps.Count + 1, kind, node, transition, rest));
+    private protected override void Begin(IReadOnlyList<(Principal Node, string Name, object Value)> variables) =>
+        initial.AddRange(variables);
+
+    private protected override IReadOnlyList<ExternCall> TakeAnswers() => Answers?.Invoke() ?? [];
+
+    private protected override void Write(string step) => steps.Add(step);
 }

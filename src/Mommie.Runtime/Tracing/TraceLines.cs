@@ -17,7 +17,8 @@ internal sealed class TraceLines(Func<object?, string> text)
     internal string Header(
         NodeRun run,
         IReadOnlyList<(Principal Node, string Name, object Value)> initial,
-        IReadOnlyCollection<Principal>? nodes = null
+        IReadOnlyCollection<Principal>? nodes = null,
+        TracedCluster? cluster = null
     ) =>
         Line(json =>
         {
@@ -27,13 +28,20 @@ internal sealed class TraceLines(Func<object?, string> text)
             json.WriteString("file", run.File);
             json.WriteString(
                 "sha256",
-                Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(run.Text))).ToLowerInvariant()
+                run.Text.Length == 0
+                    ? ""
+                    : Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(run.Text))).ToLowerInvariant()
             );
             json.WriteString("model", run.Model);
             json.WriteBoolean("open", true);
             if (nodes is not null)
             {
                 WriteList(json, "nodes", nodes, static (j, node) => j.WriteStringValue(node.Name));
+            }
+
+            if (cluster is not null)
+            {
+                WriteCluster(json, cluster);
             }
 
             if (run.Setting is { } setting)
@@ -53,6 +61,11 @@ internal sealed class TraceLines(Func<object?, string> text)
 
             json.WriteStartObject("start");
             WriteList(json, "byzantine", run.Liars, static (j, liar) => j.WriteStringValue(liar.Name));
+            if (cluster is not null)
+            {
+                WriteAnswers(json, cluster.Answers);
+            }
+
             if (run.Stopping.Count > 0)
             {
                 WriteList(json, "mayCrash", run.Stopping, static (j, node) => j.WriteStringValue(node.Name));
@@ -176,6 +189,24 @@ internal sealed class TraceLines(Func<object?, string> text)
     /// <summary>A list of values.</summary>
     internal void WriteValues(Utf8JsonWriter json, string name, IEnumerable<object?> values) =>
         WriteList(json, name, values, WriteText);
+
+    private static void WriteCluster(Utf8JsonWriter json, TracedCluster cluster)
+    {
+        json.WriteString("programHash", cluster.ProgramHash);
+        json.WriteString("epoch", cluster.Epoch);
+        WriteList(
+            json,
+            "principals",
+            cluster.Roles,
+            static (j, role) =>
+            {
+                j.WriteStartObject();
+                j.WriteString("role", role.Name);
+                WriteList(j, "members", role.Members, static (names, p) => names.WriteStringValue(p.Name));
+                j.WriteEndObject();
+            }
+        );
+    }
 
     private void WriteCalls(Utf8JsonWriter json, string name, IEnumerable<NodeCall> calls) =>
         WriteList(

@@ -16,12 +16,12 @@ public static class Show
     /// <returns>Its text, on one line where the host's own texts are.</returns>
     public static string Text(object? value) => Written(value, Text, static own => own.ToString() ?? "");
 
-    /// <summary>The same, with another text for values of the host's own types.</summary>
+    /// <summary>The same, with another text for values of the host's own types, and no quotation mark inside a string.</summary>
     internal static string Named(object? value, Func<object, string> own)
     {
         return Part(value);
 
-        string Part(object? part) => Written(part, Part, own);
+        string Part(object? part) => Written(part is string s ? s.Replace('"', '\uFF02') : part, Part, own);
     }
 
     private static string Written(object? value, Func<object?, string> part, Func<object, string> own)

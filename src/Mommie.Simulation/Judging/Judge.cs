@@ -10,13 +10,11 @@ namespace Mommie.Simulation;
 /// </summary>
 public abstract class Judge
 {
-    private readonly NodeSetting setting;
     private readonly Pool published = new();
     private readonly Dictionary<Principal, object> nodes = [];
     private readonly List<Invariant> invariants = [];
     private readonly List<FaultRule> faults = [];
     private readonly List<RecordText> records = [];
-    private readonly List<(string Name, IReadOnlyList<string> Constants)> types = [];
     private StandIn? application;
     private HashSet<Principal> liars = [];
     private HashSet<Principal> crashing = [];
@@ -26,7 +24,6 @@ public abstract class Judge
     protected Judge(NodeSetting setting)
     {
         ArgumentNullException.ThrowIfNull(setting);
-        this.setting = setting;
         Principals = new(setting.Principals);
     }
 
@@ -59,20 +56,6 @@ public abstract class Judge
 
     /// <summary>An honest node has published something.</summary>
     internal void Add(Statement statement) => published.Add(statement);
-
-    /// <summary>
-    /// The principals and constants as a MODEL, so that the reference semantics can look at the run: opaque types have the
-    /// values that constants name, and one more.
-    /// </summary>
-    internal string Model(string name)
-    {
-        var sets = setting.Members.Select(m => $"{m.Key} = {{ {string.Join(", ", m.Value)} }};");
-        var constants = setting.Constants.Select(c => $"{c.Key} = {c.Value};");
-        var carriers = types.Select(t =>
-            $"{t.Name} = {{ {string.Join(", ", t.Constants.Select(c => setting.Constants[c]).Append("any" + t.Name).Distinct())} }};"
-        );
-        return $"MODEL {name} {{ {string.Join(" ", [.. sets, .. carriers, .. constants])} }}";
-    }
 
     /// <summary>The node of an honest principal.</summary>
     /// <typeparam name="TNode">What its variables are read through.</typeparam>
@@ -138,9 +121,4 @@ public abstract class Judge
     /// <summary>The application that INVARIANTs ask.</summary>
     /// <param name="standIn">The program's stand-in.</param>
     protected void Asks(StandIn standIn) => application = standIn;
-
-    /// <summary>An opaque type of the program.</summary>
-    /// <param name="name">Its name.</param>
-    /// <param name="constants">The constants whose values are of the type.</param>
-    protected void HasType(string name, IReadOnlyList<string> constants) => types.Add((name, constants));
 }

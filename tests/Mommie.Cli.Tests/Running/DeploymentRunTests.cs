@@ -4,8 +4,8 @@ using Xunit;
 namespace Mommie.Cli.Tests.Running;
 
 /// <summary>
-/// Every proved deployment of specs/ runs, and everybody is answered. Each run tries a few with mechanisms of their own;
-/// MOMMIE_RUNS=1 tries all.
+/// Every proved deployment of specs/ runs, everybody is answered, and the reference semantics has every step.
+/// Each run tries a few with mechanisms of their own; MOMMIE_RUNS=1 tries all.
 /// </summary>
 [Collection("runs")]
 public sealed partial class DeploymentRunTests
@@ -43,9 +43,14 @@ public sealed partial class DeploymentRunTests
         string[] patience = deployment.StartsWith("Pbft/", StringComparison.Ordinal)
             ? ["--timeout", "requestTimeout=20s,newViewTimeout=40s"]
             : [];
-        var run = Tool.Run(["run", source, "--deployment", file, .. load, .. patience]);
+        using var scratch = new Scratch();
+        var traces = scratch.PathOf("traces");
+        var run = Tool.Run(["run", source, "--deployment", file, "--trace", traces, .. load, .. patience]);
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
         Assert.Matches("(60 of 60 calls answered|([0-9]+) of \\2 OUTPUTs? came)", run.Output);
+        var replay = Tool.Run("replay", source, traces);
+        Assert.True(replay.Code == ExitCode.Ok, replay.Output + replay.Error);
+        Assert.DoesNotContain("was believed", replay.Output);
     }
 
     [GeneratedRegex("DEPLOYMENT \\w+ FOR (\\w+)")]

@@ -39,6 +39,7 @@ type Context(program: Program, sourceFile: string, runs: bool) =
                 yield key "formats" "", program' + "Formats"
                 yield key "opaque formats" "", "I" + program' + "Formats"
                 yield key "stand-in" "", program' + "StandIn"
+                yield key "traced externs" "", program' + "TracedExterns"
                 yield key "program" "", program' + "Program"
 
             yield key "constants" "", program' + "Constants"
@@ -175,6 +176,9 @@ type Context(program: Program, sourceFile: string, runs: bool) =
 
     /// `PbftStandIn`
     member _.StandInType = ownType "stand-in" ""
+
+    /// `PbftTracedExterns`
+    member _.TracedExternsType = ownType "traced externs" ""
 
     /// `PbftProgram`
     member _.ProgramType = ownType "program" ""

@@ -313,7 +313,7 @@ let declarations (cx: Context) (n: Node) (isByHand: Transition -> bool) : CsDecl
         | _ when not (callsApplication n) -> Word "null"
         | Some reads ->
             Invoke(Member(Word(cx.Runtime "Show"), "Text"), [], [ call (Word "Externs") (cx.ExternName reads.Name) [] ])
-        | None -> Word("(Externs as " + cx.StandInType + ")?.State")
+        | None -> Word($"(((Externs as {cx.TracedExternsType})?.Application ?? Externs) as {cx.StandInType})?.State")
 
     let init =
         n.Init

@@ -68,6 +68,7 @@ let files (options: Options) (p: Program) : Result<(string * string) list * Diag
     let formats = Formats.declarations cx
     let standIn = StandIns.declarations cx
     let program = Programs.declaration cx options.Hash
+    let traced = Programs.tracedExterns cx
 
     let judge = if options.Simulates then [ Judges.declaration cx ] else []
 
@@ -86,7 +87,7 @@ let files (options: Options) (p: Program) : Result<(string * string) list * Diag
 
         [
             "Types", types
-            "Program", [ program; constants ] @ externs @ [ scope ] @ functions
+            "Program", [ program; constants ] @ externs @ traced @ [ scope ] @ functions
             "Formats", formats
             "StandIn", standIn
             yield! nodes

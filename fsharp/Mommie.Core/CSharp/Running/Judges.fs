@@ -119,15 +119,6 @@ let declaration (cx: Context) : CsDeclaration =
         p.Records
         |> List.map (fun r -> Do(Invoke(Word "Says", [], [ Word("formats." + cx.Members("formats").Member r.Name) ])))
 
-    // The opaque types, with the constants whose values are theirs.
-    let types =
-        p.OpaqueTypes
-        |> List.map (fun t ->
-            let constants =
-                p.Constants |> List.filter (fun c -> c.Type = TOpaque t) |> List.map _.Name
-
-            Do(Invoke(Word "HasType", [], [ Word(quote t); texts constants ])))
-
     {
         Doc =
             simple (
@@ -172,7 +163,6 @@ let declaration (cx: Context) : CsDeclaration =
                     @ added
                     @ faults
                     @ says
-                    @ types
                 )
                 Plain([ "<inheritdoc/>" ], "public " + cx.ConstantsType + " Constants { get; }")
                 if hasExterns then

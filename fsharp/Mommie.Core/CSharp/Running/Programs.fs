@@ -1,6 +1,7 @@
 /// What generated code says of its program to hosts that know only names and texts.
 module Mommie.Core.CSharp.Running.Programs
 
+open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.CSharp
 open Mommie.Core.CSharp.Tree
@@ -13,6 +14,33 @@ let rec private depth (p: Program) (role: string) =
     match p.Roles |> List.tryFind (fun r -> r.Name = role) with
     | Some { Parent = Some parent } -> 1 + depth p parent
     | _ -> 0
+
+/// The application of a node that writes a trace: each answer is told.
+let tracedExterns (cx: Context) : CsDeclaration list =
+    let passed (x: Extern) =
+        let args = x.Parameters |> List.map (fun b -> Word(cx.Local b.Name))
+        let call = Invoke(Member(Word "base.Application", cx.ExternName x.Name), [], args)
+
+        let result, body =
+            match x.Result with
+            | Some t ->
+                Printer.printType (cx.Type t), Invoke(Word "base.Answered", [], Word(quote x.Name) :: call :: args)
+            | None -> "void", call
+
+        Arrow([], $"{result} {cx.ExternsType}.{cx.ExternName x.Name}({parameters cx x.Parameters})", body)
+
+    let setting = cx.Runtime "NodeSetting"
+
+    [
+        if not (List.isEmpty cx.Program.Externs) then
+            {
+                Doc = simple "Tells a trace what the application answers."
+                Head =
+                    $"internal sealed class {cx.TracedExternsType}({cx.ExternsType} application, {setting} setting)\n"
+                    + $"    : global::Mommie.Runtime.Nodes.TracedExterns<{cx.ExternsType}>(application, setting), {cx.ExternsType}"
+                Members = List.map passed cx.Program.Externs
+            }
+    ]
 
 let declaration (cx: Context) (hash: string) : CsDeclaration =
     let p = cx.Program
@@ -38,6 +66,12 @@ let declaration (cx: Context) (hash: string) : CsDeclaration =
                 CollectionOf(n.Outputs |> List.map (port >> One))
             ]
         )
+
+    let opaque (t: string) =
+        let constants =
+            p.Constants |> List.filter (fun c -> c.Type = TOpaque t) |> List.map _.Name
+
+        TupleValue [ Word(quote t); texts constants ]
 
     let list typ =
         cx.Runtime "IReadOnlyList" + "<" + typ + ">"
@@ -91,6 +125,14 @@ let declaration (cx: Context) (hash: string) : CsDeclaration =
                     + Printer.printExpr 8 (CollectionOf(p.Nodes |> List.map (role >> One)))
                     + ";"
                 )
+                if hasOpaque then
+                    Arrow(
+                        [ "<inheritdoc/>" ],
+                        "public override "
+                        + list ("(string Name, " + list "string" + " Constants)")
+                        + " OpaqueTypes",
+                        CollectionOf(p.OpaqueTypes |> List.map (opaque >> One))
+                    )
                 Method(
                     [ "<inheritdoc/>" ],
                     "public override "
@@ -122,6 +164,17 @@ let declaration (cx: Context) (hash: string) : CsDeclaration =
                                 Named("var", []),
                                 "externs",
                                 Word("application as " + cx.ExternsType + " ?? standIn")
+                            )
+
+                            CsStatement.If(
+                                Word "setting.Answered is not null",
+                                [
+                                    Assign(
+                                        Word "externs",
+                                        New(Named(cx.TracedExternsType, []), [ Word "externs"; Word "setting" ])
+                                    )
+                                ],
+                                []
                             )
                     ]
                     @ cores

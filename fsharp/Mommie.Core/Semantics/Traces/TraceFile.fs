@@ -603,20 +603,31 @@ let private readHeader (e: JsonElement) : Recording =
             }
     }
 
-/// The MODEL that a run of real nodes brings along, as the language writes it; "" where there is none.
-let ownModel (content: string) : string =
-    let first = content.Split('\n', 2)[0]
+/// A text in the first line that only runs of real nodes have, such as `setting`; "" where there is none.
+let headerText (name: string) (content: string) : string =
+    use reader = new IO.StringReader(content.TrimStart())
+    let first = string (reader.ReadLine())
 
     try
         use document = JsonDocument.Parse(first, JsonDocumentOptions(MaxDepth = deepest))
 
-        match field document.RootElement "setting" with
+        match field document.RootElement name with
         | Some text when text.ValueKind = JsonValueKind.String ->
             text.GetString() |> Option.ofObj |> Option.defaultValue ""
         | _ -> ""
     with
     | :? JsonException
     | :? InvalidOperationException -> ""
+
+/// Whether the last line has no line end, and is not whole either.
+let endsInsideLine (content: string) : bool =
+    let last = content[content.LastIndexOf '\n' + 1 ..]
+
+    try
+        JsonDocument.Parse(last, JsonDocumentOptions(MaxDepth = deepest)).Dispose()
+        false
+    with :? JsonException ->
+        not (String.IsNullOrWhiteSpace last)
 
 /// Reads a trace file. `path`: what diagnostics call it.
 let read (path: string) (content: string) : Result<Recording, Diagnostic list> =

@@ -157,4 +157,16 @@ let entries: CatalogueEntry list =
             "The first line of the trace names a MODEL that the program does not have, or a reduction that this version does not know; or a temporal property that the MODEL does not check; or it does not say where the cycle of a run without end begins, or which temporal property such a run violates."
             "{\"format\": \"mommie-trace\", ..., \"model\": \"none\"}"
             "traces.md"
+        entry
+            "MOM4105"
+            "Traces cannot be merged"
+            "Several traces are one run where each tells of other real nodes, and all have the same program, the same MODEL and the same set of keys. A trace of a whole run, such as a counterexample, stands alone."
+            "mommie replay Pbft.mommie monday/r1.jsonl tuesday/r2.jsonl"
+            "traces.md, Traces of a cluster"
+        entry
+            "MOM4106"
+            "A trace ends in the middle of a line"
+            "The node was killed while it wrote the line, or the file was copied meanwhile. The line is left out, and the steps before it count."
+            "{\"step\": 17, \"kind\": \"deli"
+            "traces.md, Traces of a cluster"
     ]

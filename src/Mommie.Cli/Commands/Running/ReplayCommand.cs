@@ -4,14 +4,14 @@ using Mommie.Cli.Rendering;
 
 namespace Mommie.Cli.Commands;
 
-/// <summary><c>mommie replay PROGRAM FILE</c>: a trace held against its program.</summary>
+/// <summary><c>mommie replay PROGRAM FILE...</c>: a trace, or those of several nodes, held against the program.</summary>
 internal static class ReplayCommand
 {
     /// <summary>The command.</summary>
     internal static Command Build(Session session)
     {
         var program = Arguments.Program();
-        var file = TraceCommand.TraceFile();
+        var file = TraceCommand.TraceFiles();
         var command = new Command(
             "replay",
             "Hold a trace against its program: accept it, or name the first step that is wrong"
@@ -26,8 +26,8 @@ internal static class ReplayCommand
                 renderer =>
                 {
                     var source = session.Files.Read(parse.GetRequiredValue(program));
-                    var trace = session.Files.Read(parse.GetRequiredValue(file));
-                    var report = session.Compute(() => Traces.Replay(source, trace));
+                    var traces = TraceCommand.Texts(session, parse.GetRequiredValue(file));
+                    var report = Replay(session, source, traces);
                     var code = ExitCodes.Of(report.Verdict);
                     renderer.Diagnostics(report.Diagnostics, code);
                     if (report.Accepted)
@@ -36,9 +36,11 @@ internal static class ReplayCommand
                             report.Nodes.Count > 0
                                 ? $"; it tells of {Words.List(report.Nodes)}, and what others say was believed"
                                 : "";
-                        renderer.Line(
-                            $"{trace.Path}: {Words.Count(report.Steps, "step")} of MODEL {report.Model}, each as the program has it{told}"
-                        );
+                        var steps = Words.Count(report.Steps, "step");
+                        var what = traces is [var one]
+                            ? $"{one.Path}: {steps} of MODEL {report.Model}"
+                            : $"{traces.Count} traces merged: {steps}";
+                        renderer.Line($"{what}, each as the program has it{told}");
                     }
 
                     return code;
@@ -46,5 +48,17 @@ internal static class ReplayCommand
             )
         );
         return command;
+    }
+
+    private static ReplayReport Replay(Session session, SourceText program, IReadOnlyList<SourceText> traces)
+    {
+        using var progress = new ProgressLine(session.Terminal);
+        return session.Compute(() => Traces.ReplayMerged(program, traces, Show));
+
+        void Show(int step, int steps)
+        {
+            session.Terminal.Interrupted.ThrowIfCancellationRequested();
+            progress.Show($"{Words.Number(step)} of {Words.Number(steps)} steps");
+        }
     }
 }

@@ -50,6 +50,7 @@ internal static class RunCommand
     {
         session.ExpectOutput();
         Files.ExpectWritable(options.Html);
+        Files.ExpectWritableDirectory(options.Traces);
         using var progress = new ProgressLine(session.Terminal);
         var scratch = Directory.CreateTempSubdirectory("mommie-run-").FullName;
         try
@@ -79,6 +80,8 @@ internal static class RunCommand
             renderer.Run(report);
             if (options.Html is { } page)
                 TraceOutput.Write(session, renderer, page, RunPage.Of(report));
+            if (options.Traces is { } traces)
+                renderer.Line($"wrote the trace of each node into {traces}");
             return report.Code;
         }
         finally

@@ -11,7 +11,7 @@ internal static class TraceCommand
     /// <summary>The command.</summary>
     internal static Command Build(Session session)
     {
-        var file = TraceFile();
+        var file = TraceFiles();
         var html = new Option<string?>("--html")
         {
             Description = "Write the run as a page to look at, into this file",
@@ -36,17 +36,37 @@ internal static class TraceCommand
         return command;
     }
 
-    /// <summary>The trace file to work on.</summary>
-    internal static Argument<string> TraceFile() =>
+    /// <summary>The trace files to work on.</summary>
+    internal static Argument<string[]> TraceFiles() =>
         Arguments.NoOption(
-            new Argument<string>("FILE") { Description = "The trace file; - reads standard input", HelpName = "FILE" }
+            new Argument<string[]>("FILE")
+            {
+                Description =
+                    "The trace file; - reads standard input. Traces of several nodes, or a directory of them, are merged",
+                HelpName = "FILE",
+                Arity = ArgumentArity.OneOrMore,
+            }
         );
 
-    /// <summary>Reads a trace file; what is wrong with it ends the command.</summary>
-    internal static TraceReport Read(Session session, string path)
+    /// <summary>The texts of trace files; a directory stands for the traces in it.</summary>
+    internal static IReadOnlyList<SourceText> Texts(Session session, IEnumerable<string> paths) =>
+        [.. paths.SelectMany(path => Directory.Exists(path) ? TracesIn(path) : [path]).Select(session.Files.Read)];
+
+    private static IReadOnlyList<string> TracesIn(string directory) =>
+        Files.In(directory, ".jsonl") is { Count: > 0 } found
+            ? found
+            : throw new InputException(
+                "MOM8002",
+                directory,
+                "this is a directory without a trace",
+                "Name a .jsonl file, or the directory of `mommie run --trace`."
+            );
+
+    // What is wrong with the files ends the command.
+    private static TraceReport Read(Session session, IEnumerable<string> paths)
     {
-        var text = session.Files.Read(path);
-        var trace = session.Compute(() => Traces.Read(text));
+        var texts = Texts(session, paths);
+        var trace = session.Compute(() => Traces.ReadMerged(texts));
         return trace.Diagnostics.Count > 0 ? throw new InputException(trace.Diagnostics) : trace;
     }
 

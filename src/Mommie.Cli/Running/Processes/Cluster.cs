@@ -10,6 +10,7 @@ namespace Mommie.Cli.Running.Processes;
 internal sealed class Cluster : IAsyncDisposable
 {
     private static readonly TimeSpan StartTime = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan LookTime = TimeSpan.FromMilliseconds(250);
 
     private static readonly string NotConnected = $"not connected with everybody within {StartTime.TotalSeconds:0} s";
 
@@ -132,15 +133,24 @@ internal sealed class Cluster : IAsyncDisposable
         namespaces?.Dispose();
     }
 
-    // Clients share a process that is never ended: they need no logs.
-    private Task<Answer> StartAsync(Child child) =>
-        child.AskAsync(
-            start with
-            {
-                Principals = child.Principals,
-                LogMode = child == Clients ? LogMode.None : start.LogMode,
-            }
-        );
+    private async Task<Answer> StartAsync(Child child)
+    {
+        // Clients share a process that is never ended: they need no logs.
+        var mode = child == Clients ? LogMode.None : start.LogMode;
+        var started = await child.AskAsync(start with { Principals = child.Principals, LogMode = mode });
+        if (started.Error is not null)
+            return started;
+
+        // Where another process was killed, it would wait for ever.
+        var connected = child.AskAsync(new ConnectOrder());
+        while (await Task.WhenAny(connected, Task.Delay(LookTime)) != connected)
+        {
+            if (children.Any(c => c.KilledAt is not null))
+                return started;
+        }
+
+        return await connected;
+    }
 
     // A process answers when its nodes are connected with everybody, so all have to be started before one is waited for.
     private async Task ConnectAsync(CancellationToken cancel)

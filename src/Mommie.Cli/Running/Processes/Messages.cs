@@ -8,6 +8,7 @@ namespace Mommie.Cli.Running.Processes;
 /// <summary>What <c>mommie run</c> asks of a process of nodes: one JSON object a line.</summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "order")]
 [JsonDerivedType(typeof(StartOrder), "start")]
+[JsonDerivedType(typeof(ConnectOrder), "connect")]
 [JsonDerivedType(typeof(CallOrder), "call")]
 [JsonDerivedType(typeof(DropOrder), "drop")]
 [JsonDerivedType(typeof(StatusOrder), "status")]
@@ -22,7 +23,7 @@ internal abstract record Order
     public long Id { get; init; }
 }
 
-/// <summary>Starts nodes; answered when they are connected with everybody.</summary>
+/// <summary>Starts nodes; answered when they have played their logs, and listen.</summary>
 /// <param name="Program">The assembly with the generated code.</param>
 /// <param name="HasApplication">Whether that assembly holds an application, too.</param>
 /// <param name="Keys">The directory that holds those of all principals.</param>
@@ -44,9 +45,15 @@ internal sealed record StartOrder(
     /// <summary>How many bytes a node holds of what one principal says; 0 where nobody says.</summary>
     public long IssuerBytes { get; init; }
 
+    /// <summary>The directory for the trace of each node; null where none are wanted.</summary>
+    public string? Traces { get; init; }
+
     /// <summary>What the nodes keep on disk.</summary>
     public LogMode LogMode { get; init; }
 }
+
+/// <summary>Answered when the nodes have been connected with everybody.</summary>
+internal sealed record ConnectOrder : Order;
 
 /// <summary>Calls an INPUT.</summary>
 internal sealed record CallOrder(string Principal, string Call) : Order;

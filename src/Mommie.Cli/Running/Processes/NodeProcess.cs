@@ -119,6 +119,9 @@ internal sealed class NodeProcess : IDisposable
             throw new InvalidOperationException("no node runs yet");
         switch (order)
         {
+            case ConnectOrder:
+                await await Task.WhenAny(nodes.Connected, nodes.Completion);
+                return new(order.Id);
             case CallOrder call:
                 return new(order.Id) { Error = await nodes.PostAsync(new Principal(call.Principal), call.Call) };
             case DropOrder drop:
@@ -163,6 +166,7 @@ internal sealed class NodeProcess : IDisposable
                         Self = name,
                         AllowUnproved = start.AllowUnproved,
                         LogMode = start.LogMode,
+                        Trace = start.Traces is { } traces ? Path.Combine(traces, name + ".jsonl") : null,
                         Limits = start.IssuerBytes > 0 ? new() { IssuerBytes = start.IssuerBytes } : new(),
                     };
                     var setup = NodeSetup.Open(loaded.Program, options, loaded.NewApplication()) with
@@ -175,7 +179,6 @@ internal sealed class NodeProcess : IDisposable
             nodes.Output += Tell;
             _ = WatchAsync(nodes);
             await nodes.StartAsync();
-            await nodes.Connected;
             return null;
         }
         catch (Exception e) when (e is SettingException or SocketException or NodeStoppedException)

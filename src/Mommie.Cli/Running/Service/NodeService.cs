@@ -7,6 +7,7 @@ using Mommie.Cli.Rendering;
 using Mommie.Cli.Running.Processes;
 using Mommie.Cli.Running.Programs;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
 
@@ -91,6 +92,7 @@ internal sealed class NodeService(Session session, IRenderer renderer, ServiceOp
             Directory = options.Keys,
             Self = options.Self,
             AllowUnproved = options.AllowUnproved,
+            Trace = options.Trace,
             LogMode = options.IsVolatile ? LogMode.None : LogMode.Group,
         };
         var setup = NodeSetup.Open(loaded.Program, directory, loaded.NewApplication());
@@ -150,7 +152,8 @@ internal sealed class NodeService(Session session, IRenderer renderer, ServiceOp
         }
     }
 
-    private static bool IsRefusal(Exception e) => e is SettingException or SocketException or FormatException;
+    private static bool IsRefusal(Exception e) =>
+        e is SettingException or LogException or SocketException or FormatException;
 
     private static InputException Refused(Exception e) =>
         new("MOM6006", "", $"the node does not start: {e.Message}", null);

@@ -55,6 +55,12 @@ internal sealed class ServiceArguments
         HelpName = "PATH",
     };
 
+    private readonly Option<string?> trace = new("--trace")
+    {
+        Description = "Write all steps of the node into this file, for trace and replay",
+        HelpName = "FILE",
+    };
+
     private readonly Option<bool> isVolatile = new("--volatile")
     {
         Description = "Keep no log on disk: faster, and the keys are good for one start",
@@ -91,6 +97,7 @@ internal sealed class ServiceArguments
             ready,
             shell,
             socket,
+            trace,
             isVolatile,
             allowUnproved,
         ];
@@ -115,6 +122,7 @@ internal sealed class ServiceArguments
             Ready = parse.GetValue(ready),
             AllowUnproved = parse.GetValue(allowUnproved),
             IsVolatile = parse.GetValue(isVolatile),
+            Trace = parse.GetValue(trace),
             Shell = parse.GetValue(shell),
             Socket = parse.GetValue(socket),
         };

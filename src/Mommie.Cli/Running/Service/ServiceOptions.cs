@@ -32,6 +32,9 @@ internal sealed record ServiceOptions
     /// <summary>A socket of this machine at which others call; null for none.</summary>
     internal string? Socket { get; init; }
 
+    /// <summary>The file for the node's trace; null for none.</summary>
+    internal string? Trace { get; init; }
+
     /// <summary>Whether standard input has calls.</summary>
     internal bool Shell { get; init; }
 }

@@ -316,12 +316,10 @@ let private pureArguments (world: World) (e: Extern) =
 /// `visit` of `initial` raises it to be shown no more.
 exception Enough
 
-/// Calls `visit` with every initial state: all placements, interpretations, answers of PURE EXTERNs; variables evaluated. Raises
-/// `NoValue` where an initial value has none, and `TooLarge` where PURE EXTERNs can answer in too many ways.
-let initial (started: Started) (placements: (Value * Value) list) (visit: State -> unit) =
+/// As `initial`, in a context that may know what the application has answered.
+let initialIn (ctx: Context) (started: Started) (placements: (Value * Value) list) (visit: State -> unit) =
     let world = started.World
     let plan = world.Plan
-    let ctx = context started
 
     let variables =
         world.Instances
@@ -414,3 +412,8 @@ let initial (started: Started) (placements: (Value * Value) list) (visit: State 
                     visit s)
     with Enough ->
         ()
+
+/// Calls `visit` with every initial state: all placements, interpretations, answers of PURE EXTERNs; variables evaluated. Raises
+/// `NoValue` where an initial value has none, and `TooLarge` where PURE EXTERNs can answer in too many ways.
+let initial (started: Started) (placements: (Value * Value) list) (visit: State -> unit) =
+    initialIn (context started) started placements visit

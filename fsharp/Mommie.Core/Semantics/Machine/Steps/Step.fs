@@ -288,6 +288,11 @@ type Machine(started: Started) =
         with get () = ctx.Told
         and set (v: struct (string * Value[] * Value)[]) = ctx.Told <- v
 
+    /// What the trigger of the next step binds: see `Context.Sought`.
+    member _.Sought
+        with get () = ctx.Sought
+        and set (v: (string * Value) list) = ctx.Sought <- v
+
     /// Whether nodes run, instead of being checked: see `Context.Running`.
     member _.Running
         with get () = ctx.Running

@@ -123,6 +123,13 @@ let private demand (compiler: Compiler) (t: TransitionPlan) (i: int) : Demand =
                 (patternBinders p |> List.map _.Name |> Set.ofList) - read - remembered
     }
 
+/// The matches that bind a name as a trace says, where it does.
+let private sought (name: string) (slot: int) (matches: Matcher) : Matcher =
+    fun ctx next ->
+        match ctx.Sought |> List.tryFind (fun (n, _) -> n = name) with
+        | Some(_, value) -> matches ctx (fun () -> Value.Same(ctx.Frame[slot], value) && next ())
+        | None -> matches ctx next
+
 let private matcher
     (compiler: Compiler)
     (reading: Reading)
@@ -174,7 +181,12 @@ let private matcher
                     elif tracked then Source.Available, Use.Keep
                     else Source.Available, Use.None
 
-                Matching.compile compiler scope source useOf i later (demand compiler t i) p
+                let matches =
+                    Matching.compile compiler scope source useOf i later (demand compiler t i) p
+
+                match reading, p.Binder with
+                | Reading.Held, Some b -> sought b.Name (scope.Slot b.Name) matches
+                | _ -> matches
 
         match s.After with
         | [] -> conjunct

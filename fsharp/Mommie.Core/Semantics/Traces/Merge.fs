@@ -1,0 +1,80 @@
+/// The traces of several nodes as one run. No clock is asked: a statement is published before it is taken in, and each trace keeps its order.
+module Mommie.Core.Semantics.Merge
+
+open System.Collections.Generic
+open Mommie.Core.Semantics.TraceValue
+open Mommie.Core.Semantics.Trace
+
+let private keyOf (s: Statement) =
+    s.Issuer, List.sort s.Verifiers, List.sort s.Auditors, show s.Value
+
+/// An order of all steps, each as the index of its trace and its index there.
+///
+/// Where every trace waits for a statement, one of them goes on all the same, so that a replay refuses that step. It is one that waits for what no trace
+/// publishes, if there is such a one: the others may only be waiting for it.
+let private order (traces: Step[][]) (isTold: string -> bool) : (int * int)[] =
+    let ever = HashSet(traces |> Seq.concat |> Seq.collect _.Published |> Seq.map keyOf)
+    let published = HashSet()
+    let next = Array.zeroCreate<int> traces.Length
+    let merged = List()
+
+    let lacks (among: HashSet<_>) i =
+        let step = traces[i][next[i]]
+
+        step.Kind = StepKind.Deliver
+        && step.Used
+           |> List.exists (fun u -> isTold u.Issuer && not (among.Contains(keyOf u)))
+
+    let take i =
+        published.UnionWith(traces[i].[next[i]].Published |> List.map keyOf)
+        merged.Add((i, next[i]))
+        next[i] <- next[i] + 1
+
+    let total = Array.sumBy Array.length traces
+
+    while merged.Count < total do
+        let unfinished =
+            [ 0 .. traces.Length - 1 ] |> List.filter (fun i -> next[i] < traces[i].Length)
+
+        match List.filter (lacks published >> not) unfinished with
+        | [] ->
+            List.tryFind (lacks ever) unfinished
+            |> Option.defaultValue unfinished.Head
+            |> take
+        | ready -> List.iter take ready
+
+    merged.ToArray()
+
+/// Traces of different nodes of one run as one. Beside it, for each step, the index of its trace and its index there.
+let recordings (parts: Recording list) : Recording * (int * int)[] =
+    let all pick =
+        parts |> List.collect pick |> List.distinct
+
+    let named pick =
+        match parts |> List.choose (fun p -> pick p.Trace.Start) with
+        | [] -> None
+        | some -> Some(List.concat some |> List.distinct)
+
+    let nodes = all _.Nodes
+    let traces = parts |> List.map (fun p -> Array.ofList p.Trace.Steps) |> Array.ofList
+    let origins = order traces (HashSet nodes).Contains
+
+    { parts.Head with
+        Nodes = nodes
+        Trace =
+            {
+                Start =
+                    { parts.Head.Trace.Start with
+                        Byzantine = named _.Byzantine
+                        MayCrash = named _.MayCrash
+                        Answers = all _.Trace.Start.Answers
+                    }
+                Initial = all _.Trace.Initial
+                Steps =
+                    origins
+                    |> Array.mapi (fun n (i, k) -> { traces[i][k] with Number = n + 1 })
+                    |> List.ofArray
+                Cycle = None
+            }
+    },
+    origins

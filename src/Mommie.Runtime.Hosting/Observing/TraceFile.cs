@@ -1,0 +1,57 @@
+using System.Text;
+using Microsoft.Extensions.Logging;
+
+namespace Mommie.Runtime.Hosting.Observing;
+
+/// <summary>
+/// The file with the trace of a node. Each line goes to the system at once, so that a process that is killed has told all that left it.
+/// A node whose trace cannot be written goes on without one.
+/// </summary>
+internal sealed class TraceFile : IDisposable
+{
+    private readonly FileStream file;
+    private bool isBegun;
+
+    /// <summary>Opens the file. What is in it stays until the node has started.</summary>
+    /// <exception cref="Runtime.Nodes.SettingException">It cannot be written.</exception>
+    public TraceFile(string path)
+    {
+        try
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path)) ?? path);
+            file = new(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new Runtime.Nodes.SettingException($"the trace {path} cannot be written: {e.Message}");
+        }
+    }
+
+    /// <summary>Writes a line, or tells the log once why it cannot.</summary>
+    public void Write(string line, ILogger logger, Principal node)
+    {
+        if (!file.CanWrite)
+        {
+            return;
+        }
+
+        try
+        {
+            if (!isBegun && file.CanSeek && file.Length > 0)
+            {
+                file.SetLength(0);
+            }
+
+            isBegun = true;
+            file.Write(Encoding.UTF8.GetBytes(line + "\n"));
+        }
+        catch (IOException e)
+        {
+            HostLog.TraceEnded(logger, node, e.Message);
+            file.Dispose();
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => file.Dispose();
+}
