@@ -11,8 +11,9 @@ fi
 . scripts/fingerprint.sh
 . scripts/native.sh
 
+# Analyzers are for ./test.sh.
 publish() {
-    dotnet publish src/Mommie.Cli -c Release -m:2 -p:ForThisMachine=true -o "$fresh" "$@" >"$fresh.log" 2>&1
+    dotnet publish src/Mommie.Cli -c Release -m:2 -p:ForThisMachine=true -p:RunAnalyzers=false -o "$fresh" "$@" >"$fresh.log" 2>&1
 }
 
 for _ in 1 2 3; do

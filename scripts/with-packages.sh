@@ -11,5 +11,7 @@ fi
 unset MOMMIE_BUILD_LOCKED
 
 . scripts/environment.sh
+# Compilers end before profiles of their own code pay: collecting them nearly doubles the time of a build.
+export DOTNET_TieredPGO=0
 restore_packages
 "$@"
