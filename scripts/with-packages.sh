@@ -11,7 +11,14 @@ fi
 unset MOMMIE_BUILD_LOCKED
 
 . scripts/environment.sh
-# Compilers end before profiles of their own code pay: collecting them nearly doubles the time of a build.
+# Compilers end before profiles of their own code pay: collecting them only costs time.
 export DOTNET_TieredPGO=0
 restore_packages
+
+# One C# compiler serves all projects. It is this command's own, and ends with it.
+compiler=$(dirname "$(readlink -f "$(command -v dotnet)")")/sdk/$(dotnet --version)/Roslyn/bincore/VBCSCompiler.dll
+if [ -f "$compiler" ]; then
+    export UseSharedCompilation=true SharedCompilationId=mommie-$$
+    trap 'dotnet "$compiler" -shutdown "-pipename:$SharedCompilationId" >/dev/null 2>&1 || true' EXIT
+fi
 "$@"

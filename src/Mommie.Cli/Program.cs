@@ -1,4 +1,5 @@
 using Mommie.Api;
+using Mommie.Cli.Caching;
 using Mommie.Cli.Running.Processes;
 
 namespace Mommie.Cli;
@@ -14,6 +15,8 @@ internal static class Program
         if (args is [NodeProcess.Word])
             return NodeProcess.Run();
 
+        var profile = args is ["verify", ..] ? StartProfile.Begin() : null;
+
         // It is never disposed of: a signal may come until the very end.
         var interrupt = new Interrupt();
         interrupt.Listen();
@@ -23,6 +26,7 @@ internal static class Program
         var work = new Thread(() => code = CommandLine.Run(args, terminal), Work.StackBytes);
         work.Start();
         work.Join();
+        profile?.End();
         // Work that was given up is not waited for.
         Environment.Exit((int)code);
         GC.KeepAlive(interrupt);

@@ -4,6 +4,7 @@ using System.Text;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Mommie.Api;
+using Mommie.Cli.Caching;
 using Mommie.Runtime;
 
 namespace Mommie.Cli.Running.Programs;
@@ -30,7 +31,9 @@ internal static class ProgramCompiler
     )
     {
         var file = name + ".dll";
-        var kept = CacheOf(terminal) is { } cache ? Path.Combine(cache, "programs", HashOf(files, others), file) : null;
+        var kept = CacheFolder.Of(terminal.Variable) is { } cache
+            ? Path.Combine(cache, "programs", HashOf(files, others), file)
+            : null;
         if (kept is not null && File.Exists(kept))
             return kept;
 
@@ -93,13 +96,6 @@ internal static class ProgramCompiler
             hash.AppendData([0]);
         }
     }
-
-    private static string? CacheOf(Terminal terminal) =>
-        terminal.Variable("XDG_CACHE_HOME") is { Length: > 0 } cache && Path.IsPathRooted(cache)
-            ? Path.Combine(cache, "mommie")
-        : Environment.GetFolderPath(Environment.SpecialFolder.UserProfile) is { Length: > 0 } home
-            ? Path.Combine(home, ".cache", "mommie")
-        : null;
 
     // Renamed into place: whoever finds it finds it whole.
     private static bool Keep(string made, string kept)
