@@ -28,7 +28,7 @@ public sealed class EvidenceTests
         var evidence = new Evidence(notary);
         evidence.Cite([Said]);
         evidence.Retire(Said);
-        evidence.Hold(Said, effect => effect());
+        evidence.Hold(Said, null);
         evidence.Release([Said]);
         AssertKeptUntilRetired(evidence);
     }

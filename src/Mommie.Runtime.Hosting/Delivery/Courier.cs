@@ -90,8 +90,8 @@ internal sealed class Courier
 
     /// <summary>The node holds a statement that came: others may name its parts by their hashes, and the node may cite it.</summary>
     /// <param name="statement">The statement.</param>
-    /// <param name="then">Does something when all that the node has taken in is on disk.</param>
-    public void Hold(WireStatement statement, Action<Action> then)
+    /// <param name="then">As <see cref="Evidence.Hold"/>.</param>
+    public void Hold(WireStatement statement, Action<Action>? then)
     {
         digests.Learn(statement);
         if (statement.Auditors != Auditors.NoOne)

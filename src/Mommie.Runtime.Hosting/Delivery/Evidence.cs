@@ -41,16 +41,26 @@ internal sealed class Evidence(INotary notary)
 
     /// <summary>The node holds a statement, which it may have retired before: that is void, also where it still waits for the disk.</summary>
     /// <param name="statement">The statement.</param>
-    /// <param name="then">Does something after all that waits for the disk.</param>
-    public void Hold(WireStatement statement, Action<Action> then)
+    /// <param name="then">Does something after all that waits for the disk; null where no retirement does.</param>
+    public void Hold(WireStatement statement, Action<Action>? then)
     {
-        WireStatement[] held = [statement];
-        Cite(held);
-        then(() =>
+        if (then is null)
         {
             retired.Remove(statement);
-            Release(held);
-        });
+            return;
+        }
+
+        then(Pin([statement]));
+
+        Action Pin(WireStatement[] held)
+        {
+            Cite(held);
+            return () =>
+            {
+                retired.ExceptWith(held);
+                Release(held);
+            };
+        }
     }
 
     /// <summary>The node needs the evidence no more.</summary>

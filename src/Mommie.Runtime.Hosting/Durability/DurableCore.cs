@@ -57,6 +57,9 @@ internal sealed class DurableCore : INodeCore
     /// <inheritdoc/>
     public NodeCounters Counters => core.Counters;
 
+    /// <inheritdoc cref="Outbound.IsRetiring"/>
+    public bool IsRetiring => outbound.IsRetiring;
+
     /// <summary>
     /// Starts the node, or lets it go on where its log ends. Its time stands still between two starts, and until
     /// <see cref="GoOn"/>.
@@ -107,6 +110,9 @@ internal sealed class DurableCore : INodeCore
 
     /// <summary>Does something when all that the node has taken in so far is on disk.</summary>
     public void Then(Action effect) => commit.Then(effect);
+
+    /// <inheritdoc cref="Outbound.LetGo"/>
+    public void LetGo(WireStatement statement) => outbound.LetGo(statement);
 
     /// <summary>Brings to disk what something waits for; called at the end of each turn.</summary>
     public void Write() => commit.Write();

@@ -7,11 +7,16 @@ namespace Mommie.Runtime.Hosting.Durability;
 /// <param name="commit">Says when.</param>
 internal sealed class Outbound(INodeHost node, GroupCommit commit) : INodeHost
 {
+    private readonly Queue<WireStatement> retiring = new();
+    private Action? retireNext;
     private Queue<NodeCall>? recalled = new();
     private int told;
 
     /// <summary>What was done.</summary>
     public Fingerprint Fingerprint { get; } = new();
+
+    /// <summary>Whether a statement waits to be let go of.</summary>
+    public bool IsRetiring => retiring.Count > 0;
 
     /// <inheritdoc/>
     public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing)
@@ -24,7 +29,14 @@ internal sealed class Outbound(INodeHost node, GroupCommit commit) : INodeHost
     public void Retire(WireStatement statement)
     {
         Fingerprint.Add('R', statement);
-        commit.Then(() => node.Retire(statement));
+        LetGo(statement);
+    }
+
+    /// <summary>Lets go of a statement after all that waits for the disk, which may cite it.</summary>
+    public void LetGo(WireStatement statement)
+    {
+        retiring.Enqueue(statement);
+        commit.Then(retireNext ??= () => node.Retire(retiring.Dequeue()));
     }
 
     /// <inheritdoc/>

@@ -32,6 +32,9 @@ internal sealed class Inbox(
 {
     private readonly LogLimiter refusals = new();
     private readonly List<OpenedStatement> opened = [];
+
+    // Each statement that the last message was about, what became of it, and why it was refused.
+    private readonly List<(WireStatement Statement, Intake Intake, Refusal? Refusal)> answers = [];
     private readonly Unattested unattested = new(setup.Limits);
 
     /// <summary>Takes a message; each statement that it is about is acknowledged or refused by itself.</summary>
@@ -42,22 +45,10 @@ internal sealed class Inbox(
     public void Take(Link link, Principal? channel, ReadOnlySpan<byte> content, int count)
     {
         counters.Received += count;
-        var left = count;
-        var rest = Open(
-            link.Peer,
-            channel,
-            content,
-            (_, _, refusal) =>
-            {
-                if (left-- > 0)
-                {
-                    Receipt(link, refusal);
-                }
-            }
-        );
-        for (; left > 0; left--)
+        var rest = Open(link.Peer, channel, content);
+        for (var i = 0; i < count; i++)
         {
-            Receipt(link, rest);
+            Receipt(link, i < answers.Count ? answers[i].Refusal : rest);
         }
 
         loop.Ready(node);
@@ -70,14 +61,8 @@ internal sealed class Inbox(
     public Taken Take(Link link, Principal? channel, byte[] content)
     {
         counters.Received++;
-        var taken = default(Taken);
-        Open(
-            link.Peer,
-            channel,
-            content,
-            (statement, intake, refusal) => taken = refusal is null ? new(statement, intake == Intake.Held) : default
-        );
-        return taken;
+        Open(link.Peer, channel, content);
+        return answers is [.., (var statement, var intake, null)] ? new(statement, intake == Intake.Held) : default;
     }
 
     /// <summary>Puts the fields back into a frame that came with hashes in their place; what cannot be restored is refused.</summary>
@@ -140,8 +125,8 @@ internal sealed class Inbox(
         var isLeft = false;
         foreach (var (peer, channel, content) in unattested.Take(name))
         {
-            var lacksRoom = false;
-            Open(peer, channel, content, (_, _, refusal) => lacksRoom |= refusal == Refusal.NoRoom);
+            Open(peer, channel, content);
+            var lacksRoom = answers.Exists(a => a.Refusal == Refusal.NoRoom);
             isLeft |= lacksRoom && durable is null && unattested.Add(name, peer, channel, content);
         }
 
@@ -158,17 +143,12 @@ internal sealed class Inbox(
         }
     }
 
-    // `answer` takes each statement that the message is about, what became of it, and why it was refused.
-    private Refusal? Open(
-        Peer peer,
-        Principal? channel,
-        ReadOnlySpan<byte> content,
-        Action<WireStatement, Intake, Refusal?> answer
-    )
+    private Refusal? Open(Peer peer, Principal? channel, ReadOnlySpan<byte> content)
     {
         try
         {
             opened.Clear();
+            answers.Clear();
             var attested = setup.Notary.Attestations?.Owed;
             var refusal = setup.Notary.Open(content, channel, opened);
             var isNoted = setup.Notary.Attestations?.Owed > attested;
@@ -189,7 +169,7 @@ internal sealed class Inbox(
                 return Refuse(peer, Refusal.Invalid, reason, ++counters.RefusedByNotary);
             }
 
-            Deliver(peer, channel, content, isNoted, answer);
+            Deliver(peer, channel, content, isNoted);
             return null;
         }
         catch (Exception e)
@@ -204,13 +184,7 @@ internal sealed class Inbox(
         }
     }
 
-    private void Deliver(
-        Peer peer,
-        Principal? channel,
-        ReadOnlySpan<byte> content,
-        bool isNoted,
-        Action<WireStatement, Intake, Refusal?> answer
-    )
+    private void Deliver(Peer peer, Principal? channel, ReadOnlySpan<byte> content, bool isNoted)
     {
         Refusal? refusal = null;
         foreach (var item in opened)
@@ -225,7 +199,7 @@ internal sealed class Inbox(
             refusal = Judge(peer, item.Statement, intake) ?? refusal;
             if (!item.Cited)
             {
-                answer(item.Statement, intake, refusal);
+                answers.Add((item.Statement, intake, refusal));
                 refusal = null;
             }
         }
@@ -241,12 +215,19 @@ internal sealed class Inbox(
     {
         if (intake is Intake.Held)
         {
-            courier.Hold(statement, then);
+            courier.Hold(statement, durable is { IsRetiring: true } ? then : null);
         }
         else if (intake is not Intake.Known)
         {
             // The notary keeps evidence for what it has opened, and its room is that of the statement's issuer.
-            then(() => courier.Retire(statement));
+            if (durable is null)
+            {
+                courier.Retire(statement);
+            }
+            else
+            {
+                durable.LetGo(statement);
+            }
         }
     }
 

@@ -14,6 +14,7 @@ internal sealed class StatementCodec(PrincipalTable principals, int recordTypes)
 
     private readonly List<int> sorted = [];
     private readonly Dictionary<byte[], ValueSet<Principal>> read = new(new SameBytes());
+    private ValueSet<Principal>? last;
     private int remembered;
 
     /// <summary>The number of the type of attestations.</summary>
@@ -92,13 +93,19 @@ internal sealed class StatementCodec(PrincipalTable principals, int recordTypes)
 
     private void Write(ValueSet<Principal> set, ByteWriter writer)
     {
-        sorted.Clear();
-        foreach (var member in set)
+        if (!ReferenceEquals(set, last))
         {
-            sorted.Add(NumberOf(member));
+            last = null;
+            sorted.Clear();
+            foreach (var member in set)
+            {
+                sorted.Add(NumberOf(member));
+            }
+
+            sorted.Sort();
+            last = set;
         }
 
-        sorted.Sort();
         writer.Short(sorted.Count);
         foreach (var number in sorted)
         {

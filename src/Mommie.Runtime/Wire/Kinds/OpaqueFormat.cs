@@ -9,7 +9,13 @@ internal sealed class OpaqueFormat<T>(
 ) : Format<T>
     where T : class
 {
+    private const int RecentValues = 512;
+    private const int LongestRecent = 256;
+
     private static readonly string Expected = "a value of " + typeof(T).Name;
+
+    // One value comes in a record of each phase of a protocol: it is read once, and held once. Any thread may replace an entry.
+    private readonly Tuple<byte[], T>?[] recent = new Tuple<byte[], T>?[RecentValues];
 
     public override void Write(WireWriter writer, T value) => writer.WriteBlock(write(value).Span);
 
@@ -22,6 +28,15 @@ internal sealed class OpaqueFormat<T>(
             return false;
         }
 
+        var hash = default(HashCode);
+        hash.AddBytes(bytes[..Math.Min(bytes.Length, LongestRecent)]);
+        ref var place = ref recent[hash.ToHashCode() & (RecentValues - 1)];
+        if (Volatile.Read(ref place) is { } known && bytes.SequenceEqual(known.Item1))
+        {
+            value = known.Item2;
+            return true;
+        }
+
         // The application may keep what it is given, so it gets a copy; and it may throw whatever it likes.
         var copy = bytes.ToArray();
         try
@@ -29,6 +44,7 @@ internal sealed class OpaqueFormat<T>(
             value = read(copy);
             if (value is not null && write(value).Span.SequenceEqual(bytes))
             {
+                Volatile.Write(ref place, bytes.Length <= LongestRecent ? new(bytes.ToArray(), value) : null);
                 return true;
             }
         }
