@@ -1,23 +1,27 @@
 #!/usr/bin/env bash
 # Publishes the tool into artifacts/mommie/FINGERPRINT, where ./mommie looks for it.
+# build-tool.sh plain: without native code, into FINGERPRINT-plain.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.."
 
 if [ "${1:-}" != --locked ]; then
     echo "mommie: building (first use, or changed sources); this takes a minute" >&2
-    exec scripts/with-packages.sh scripts/build-tool.sh --locked
+    exec scripts/with-packages.sh scripts/build-tool.sh --locked "$@"
 fi
 
 . scripts/fingerprint.sh
 . scripts/native.sh
 
+suffix= native=true
+[ "${2:-}" != plain ] || suffix=-plain native=false
+
 # Analyzers are for ./test.sh.
 publish() {
-    dotnet publish src/Mommie.Cli -c Release -m:2 -p:ForThisMachine=true -p:RunAnalyzers=false -o "$fresh" "$@" >"$fresh.log" 2>&1
+    dotnet publish src/Mommie.Cli -c Release -m:2 -p:ForThisMachine=$native -p:RunAnalyzers=false -o "$fresh" "$@" >"$fresh.log" 2>&1
 }
 
 for _ in 1 2 3; do
-    name=$(fingerprint .)
+    name=$(fingerprint .)$suffix
     # Whoever held the lock before may have built just this.
     [ -f "artifacts/mommie/$name/mommie.dll" ] && break
 
@@ -32,7 +36,7 @@ for _ in 1 2 3; do
     }
 
     # Sources that changed meanwhile must not be found under the old name.
-    [ "$name" = "$(fingerprint .)" ] || continue
+    [ "$name" = "$(fingerprint .)$suffix" ] || continue
     mv "$fresh" "artifacts/mommie/$name"
     rm -f "$fresh.log"
     break
@@ -43,7 +47,8 @@ if ! [ -f "artifacts/mommie/$name/mommie.dll" ]; then
 fi
 
 # Old builds: a run of theirs may still be going on, so only those of other days.
-find artifacts/mommie -mindepth 1 -maxdepth 1 -type d ! -name "$name" -mtime +2 -exec rm -rf {} +
+find artifacts/mommie -mindepth 1 -maxdepth 1 -type d ! -name "${name%-plain}*" -mtime +2 -exec rm -rf {} +
 
-has_libz3 || install_debian libz3-4 ||
+# Nothing is installed in the background.
+$native || has_libz3 || install_debian libz3-4 ||
     echo "mommie: deployments cannot be proved in-process without Z3's library; this installs it: apt-get install -y libz3-4" >&2

@@ -26,7 +26,8 @@ internal static class Program
         var work = new Thread(() => code = CommandLine.Run(args, terminal), Work.StackBytes);
         work.Start();
         work.Join();
-        profile?.End();
+        if (code is ExitCode.Ok or ExitCode.Refuted && !args.Contains("--help"))
+            profile?.End();
         // Work that was given up is not waited for.
         Environment.Exit((int)code);
         GC.KeepAlive(interrupt);

@@ -13,7 +13,8 @@ public sealed class StartProfileTests
         using var scratch = new Scratch();
         var cache = scratch.PathOf("cache");
         await Task.WhenAll(VerifyAsync(cache), VerifyAsync(cache));
-        var profile = Assert.Single(Directory.GetFiles(Path.Combine(cache, "mommie")));
+        await VerifyAsync(cache);
+        var profile = Assert.Single(Directory.GetFileSystemEntries(Path.Combine(cache, "mommie")));
         var damaged = File.ReadAllBytes(profile);
         new Random(1).NextBytes(damaged.AsSpan(damaged.Length / 2));
         File.WriteAllBytes(profile, damaged);

@@ -1,18 +1,20 @@
-using System.Numerics;
 using System.Runtime;
 
 namespace Mommie.Cli.Caching;
 
 /// <summary>
-/// Lets another processor compile ahead what the last run had to compile. The runtime writes its profile in place and may crash on
+/// Lets another processor compile ahead what an earlier run had to compile. The runtime writes its profile in place and may crash on
 /// a damaged one: so it only gets a copy of its own, whose checksum was right.
 /// </summary>
 internal sealed class StartProfile(string folder)
 {
-    private readonly string kept = Path.Combine(folder, "start.profile");
-    private readonly string own = Path.Combine(folder, "start." + Path.GetRandomFileName());
+    private const string Name = "start.profile";
 
-    /// <summary>Plays the profile that is kept, and records the next.</summary>
+    private readonly string kept = Path.Combine(folder, Name);
+    private readonly string own = Path.Combine(folder, "start." + Path.GetRandomFileName());
+    private bool isPlayed;
+
+    /// <summary>Plays the profile that is kept, or records one.</summary>
     /// <returns>Null where there is no place for one.</returns>
     internal static StartProfile? Begin() =>
         CacheFolder.Of(Environment.GetEnvironmentVariable) is { } folder
@@ -21,12 +23,11 @@ internal sealed class StartProfile(string folder)
             ? profile
             : null;
 
-    /// <summary>Keeps what was recorded.</summary>
+    /// <summary>Keeps what was recorded, where no good profile was there.</summary>
     internal void End()
     {
-        ProfileOptimization.StartProfile(null);
-        if (File.Exists(own) && !Try(Keep))
-            Try(() => File.Delete(own));
+        if (!isPlayed)
+            Try(Keep);
     }
 
     // Without a profile the tool is only slower.
@@ -43,40 +44,49 @@ internal sealed class StartProfile(string folder)
         }
     }
 
-    // A profile of another build has another checksum, too.
+    // FNV-1a. A profile of another build has another checksum, too.
     private static uint Checksum(ReadOnlySpan<byte> bytes)
     {
         var built = File.GetLastWriteTimeUtc(typeof(StartProfile).Assembly.Location);
-        var sum = BitOperations.Crc32C((uint)Environment.Version.GetHashCode(), (ulong)built.Ticks);
+        var sum = (uint)(built.GetHashCode() ^ Environment.Version.GetHashCode());
         foreach (var each in bytes)
-            sum = BitOperations.Crc32C(sum, each);
+            sum = unchecked((sum ^ each) * 16777619);
         return sum;
     }
 
-    private void Play()
+    private void Play() =>
+        InOwnFolder(copy =>
+        {
+            var bytes = File.Exists(kept) ? File.ReadAllBytes(kept) : [];
+            var length = bytes.Length - sizeof(uint);
+            isPlayed = length > 0 && BitConverter.ToUInt32(bytes, length) == Checksum(bytes.AsSpan(0, length));
+            if (isPlayed)
+                File.WriteAllBytes(copy, bytes.AsSpan(0, length));
+            ProfileOptimization.SetProfileRoot(own);
+            ProfileOptimization.StartProfile(Name);
+        });
+
+    private void Keep() =>
+        InOwnFolder(copy =>
+        {
+            ProfileOptimization.StartProfile(null);
+            File.AppendAllBytes(copy, BitConverter.GetBytes(Checksum(File.ReadAllBytes(copy))));
+            File.Move(copy, kept, overwrite: true);
+        });
+
+    // While the folder is not there the runtime writes nothing, and a run that is killed leaves nothing behind.
+    private void InOwnFolder(Action<string> use)
     {
-        Directory.CreateDirectory(folder);
-        ReadOnlySpan<byte> bytes = File.Exists(kept) ? File.ReadAllBytes(kept) : [];
+        var copy = Path.Combine(own, Name);
+        Directory.CreateDirectory(own);
         try
         {
-            if (
-                bytes.Length > sizeof(uint)
-                && BitConverter.ToUInt32(bytes[^sizeof(uint)..]) == Checksum(bytes[..^sizeof(uint)])
-            )
-                File.WriteAllBytes(own, bytes[..^sizeof(uint)]);
-            ProfileOptimization.SetProfileRoot(folder);
-            ProfileOptimization.StartProfile(Path.GetFileName(own));
+            use(copy);
         }
         finally
         {
-            // It has been read, and a run that is killed leaves nothing behind.
-            File.Delete(own);
+            File.Delete(copy);
+            Directory.Delete(own);
         }
-    }
-
-    private void Keep()
-    {
-        File.AppendAllBytes(own, BitConverter.GetBytes(Checksum(File.ReadAllBytes(own))));
-        File.Move(own, kept, overwrite: true);
     }
 }
