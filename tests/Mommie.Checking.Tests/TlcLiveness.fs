@@ -44,7 +44,14 @@ let private agree limit name text =
             match ours.Verdict with
             | Verdict.Undecided why -> yield "undecided: " + why
             | _ ->
-                let theirs = runTlc name m
+                // An answer is kept under its name: two MODELs of one property need two.
+                let isAlone =
+                    all
+                    |> List.forall (fun o ->
+                        o.Plan.Model.Name = m.Plan.Model.Name
+                        || o.Plan.Live.Value.Property.Name <> live.Property.Name)
+
+                let theirs = runTlc (if isAlone then name else $"{name} in {m.Plan.Model.Name}") m
                 let told = sprintf "%s\n%A\n%s" live.Property.Name theirs.Diagnostics text
 
                 match ours.Verdict with

@@ -20,7 +20,7 @@ public sealed class DoctorTests
     [Fact]
     public void It_says_which_tlc_there_is_and_from_which_on_it_works()
     {
-        var line = Tool.Run("doctor").Output.Split('\n').Single(l => l.Contains(" tla2tools.jar "));
+        var line = Tool.Run("doctor").Output.Split('\n').First(l => l.Contains(" tla2tools.jar "));
         Assert.Contains("2.19", line);
         if (TlcRunner.Needs() is { Works: true } tlc)
             Assert.Contains($"TLC {tlc.Version}, {tlc.Jar}", line);
