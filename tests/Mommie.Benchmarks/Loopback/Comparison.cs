@@ -40,9 +40,7 @@ internal static class Comparison
             );
         }
 
-        var ratios = rounds.Select(round => round[1].Time / round[0].Time).Order().ToList();
-        Console.WriteLine(
-            $"  generated / direct by pairs of slices: median {Statistics.Median(ratios):0.00}, quartiles {ratios[slices / 4]:0.00} and {ratios[3 * slices / 4]:0.00}"
-        );
+        var error = Statistics.StandardError([.. rounds.Select(round => round[1].Time / round[0].Time)]);
+        Console.WriteLine($"  generated: {sums[1].Time / sums[0].Time:0.000} of direct, standard error {error:0.000}");
     }
 }

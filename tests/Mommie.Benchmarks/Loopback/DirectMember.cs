@@ -19,7 +19,9 @@ namespace Mommie.Benchmarks.Loopback;
 /// </summary>
 internal sealed class DirectMember : IMember
 {
-    private const int LongestWait = 10_000;
+    // Microseconds until an order is noticed. Replicas get none while they are measured.
+    private const int ClientWait = 20_000;
+    private const int ReplicaWait = 500_000;
 
     private readonly Dictionary<int, Seat> seats = [];
     private readonly Dictionary<int, Wire> wires = [];
@@ -163,7 +165,7 @@ internal sealed class DirectMember : IMember
                 seat.Participant.Turn(Stopwatch.GetElapsedTime(began));
             }
 
-            if (log is not null && log.Position > flushed)
+            if (log is not null && log.Position > flushed && others.Exists(w => w.HasOutput))
             {
                 log.Flush(flushToDisk: true);
                 flushed = log.Position;
@@ -174,7 +176,7 @@ internal sealed class DirectMember : IMember
             writing.Clear();
             reading.AddRange(others.Select(w => w.Socket));
             writing.AddRange(others.Where(w => w.HasOutput).Select(w => w.Socket));
-            Socket.Select(reading, writing, null, LongestWait);
+            Socket.Select(reading, writing, null, seats.Count > 1 ? ClientWait : ReplicaWait);
             foreach (var wire in others)
             {
                 if (reading.Contains(wire.Socket) && !wire.Read(Take))

@@ -10,6 +10,9 @@ namespace Mommie.Benchmarks.Loopback;
 /// <param name="Length">How long it took.</param>
 internal readonly record struct Slice(long Requests, TimeSpan Used, TimeSpan OfClients, TimeSpan Length)
 {
+    // An answer needs only some replicas. The others catch up afterwards, and acknowledgements follow: that counts, too.
+    private static readonly TimeSpan Aftermath = TimeSpan.FromMilliseconds(250);
+
     /// <summary>The processor time for each request, in microseconds.</summary>
     public double Time => Used.TotalMicroseconds / Requests;
 
@@ -26,8 +29,10 @@ internal readonly record struct Slice(long Requests, TimeSpan Used, TimeSpan OfC
         Thread.Sleep(length);
         driver.StandardInput.WriteLine(Member.Stop);
         answered = long.Parse(Member.Listen(driver), CultureInfo.InvariantCulture);
+        var elapsed = Stopwatch.GetElapsedTime(start);
+        Thread.Sleep(Aftermath);
         var used = processes.Zip(before, (process, time) => TimeOf(process) - time).ToList();
-        return new(answered - earlier, used.Aggregate((x, y) => x + y), used[^1], Stopwatch.GetElapsedTime(start));
+        return new(answered - earlier, used.Aggregate((x, y) => x + y), used[^1], elapsed);
     }
 
     /// <summary>Several as one. A median would leave out what is rare and dear, such as a collection of all garbage.</summary>
