@@ -28,6 +28,7 @@ public sealed class ValueSharingTests
         {
             Assert.True(set.SequenceEqual(members), $"{set}");
             Assert.Equal(members.Count, set.Count);
+            Assert.True(set.ToValueSeq().Append(-1).SequenceEqual([.. members, -1]), $"{set}");
             Assert.All(Enumerable.Range(0, range), i => Assert.Equal(members.Contains(i), set.Contains(i)));
             var anew = Enumerable.Reverse(members).ToValueSet();
             Assert.True(set == anew && anew == set && set.GetHashCode() == anew.GetHashCode());

@@ -1,3 +1,4 @@
+using Mommie.Runtime.Hosting.Connections.Sharing;
 using Mommie.Runtime.Hosting.Loops;
 
 namespace Mommie.Runtime.Hosting.Connections;
@@ -28,6 +29,10 @@ internal sealed class Connection(EventLoop loop, Peer peer, Stream stream, HostL
                 {
                     // More is there already: others have their turn first.
                     await Task.Yield();
+                }
+                else if (count == 0 && stream is Strand strand)
+                {
+                    strand.Taker = piece => Take(piece, receiver);
                 }
 
                 var read = await reading;

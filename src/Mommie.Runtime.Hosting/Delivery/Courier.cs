@@ -46,7 +46,7 @@ internal sealed class Courier
         limits = setup.Limits;
         logger = setup.Logger;
         var others = setup
-            .Plan.Principals.Select(p => new Principal(p.Name))
+            .Plan.Principals.Select(p => new Principal(string.Intern(p.Name)))
             .Where(p => p != me && Identity.Speaks(setup.Plan, me, p));
         digests = new(setup.Plan, setup.Program.RecordTypes, core, limits);
         evidence = new(setup.Notary);

@@ -81,6 +81,7 @@ internal sealed class DurableCore : INodeCore
         {
             time = noted = now;
             commit.Entries.Start(now);
+            commit.Hurry();
             core.Start(now);
         }
     }
@@ -114,8 +115,14 @@ internal sealed class DurableCore : INodeCore
     /// <inheritdoc cref="Outbound.LetGo"/>
     public void LetGo(WireStatement statement) => outbound.LetGo(statement);
 
-    /// <summary>Brings to disk what something waits for; called at the end of each turn.</summary>
-    public void Write() => commit.Write();
+    /// <inheritdoc cref="GroupCommit.Later"/>
+    public void Later(Action effect) => commit.Later(effect);
+
+    /// <inheritdoc cref="GroupCommit.Hurry"/>
+    public void Hurry() => commit.Hurry();
+
+    /// <inheritdoc cref="GroupCommit.Write"/>
+    public bool Write() => commit.Write();
 
     /// <summary>Nothing leaves the node any more.</summary>
     public void Close() => commit.Close();
@@ -140,6 +147,7 @@ internal sealed class DurableCore : INodeCore
 
         isTouched = true;
         commit.Entries.Call(bytes.Span);
+        commit.Hurry();
         core.Call(call);
     }
 
@@ -153,6 +161,7 @@ internal sealed class DurableCore : INodeCore
 
         isTouched = true;
         commit.Entries.Drop(input);
+        commit.Hurry();
         return true;
     }
 

@@ -14,6 +14,10 @@ internal sealed class Fingerprint
 {
     private const int KeptSize = 1 << 20;
 
+    // The verifiers of the last statement are mostly those of the next.
+    private readonly ArrayBufferWriter<byte> names = new();
+    private ValueSet<Principal>? verifiers;
+
     // Hashed in one piece: a call into the library of hashes costs more than a statement's bytes.
     private ArrayBufferWriter<byte> added = new();
 
@@ -22,10 +26,17 @@ internal sealed class Fingerprint
     {
         Add(what, statement.RecordType);
         added.Write(statement.Record.Span);
-        foreach (var verifier in statement.Verifiers)
+        if (!ReferenceEquals(statement.Verifiers, verifiers))
         {
-            Encoding.UTF8.GetBytes(verifier.Name, added);
+            verifiers = statement.Verifiers;
+            names.ResetWrittenCount();
+            foreach (var verifier in verifiers)
+            {
+                Encoding.UTF8.GetBytes(verifier.Name, names);
+            }
         }
+
+        added.Write(names.WrittenSpan);
     }
 
     /// <summary>The application was notified.</summary>

@@ -10,10 +10,13 @@ namespace Mommie.Runtime.Hosting.Durability;
 /// <param name="written">Told after each flush, on the event loop; with the reason where it failed.</param>
 internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
 {
+    private const int MostDeferredBytes = 1 << 18;
+
     private EntryWriter flushing = new();
     private List<Action> waiting = [];
     private List<Action> leaving = [];
     private bool isWriting;
+    private bool isUrgent;
     private bool isOver;
 
     /// <summary>What went into the node since the last flush began.</summary>
@@ -21,6 +24,13 @@ internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
 
     /// <summary>Does something when all entries so far are on disk, after everything that was to be done before.</summary>
     public void Then(Action effect)
+    {
+        Later(effect);
+        isUrgent |= waiting.Count > 0;
+    }
+
+    /// <summary>As <see cref="Then"/>, for something that is not worth a flush of its own.</summary>
+    public void Later(Action effect)
     {
         if (!isWriting && waiting.Count == 0 && Entries.IsEmpty)
         {
@@ -32,16 +42,28 @@ internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
         }
     }
 
-    /// <summary>Begins a flush where there is something to write and none is under way.</summary>
-    public void Write()
+    /// <summary>The entries so far are worth a flush.</summary>
+    public void Hurry() => isUrgent |= !Entries.IsEmpty;
+
+    /// <summary>Begins a flush where the entries are worth one and none is under way; called at the end of each turn.</summary>
+    /// <returns>False where entries are left that wait for <see cref="Hurry"/>.</returns>
+    public bool Write()
     {
-        if (!Entries.IsEmpty && !isWriting && !isOver)
+        if (Entries.IsEmpty || isWriting || isOver)
         {
-            isWriting = true;
-            (Entries, flushing) = (flushing, Entries);
-            (waiting, leaving) = (leaving, waiting);
-            _ = WriteAsync();
+            return true;
         }
+
+        if (!isUrgent && Entries.Written.Length < MostDeferredBytes)
+        {
+            return false;
+        }
+
+        (isWriting, isUrgent) = (true, false);
+        (Entries, flushing) = (flushing, Entries);
+        (waiting, leaving) = (leaving, waiting);
+        _ = WriteAsync();
+        return true;
     }
 
     /// <summary>Nothing that waits will be done.</summary>
@@ -64,6 +86,7 @@ internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
             Release(leaving);
             if (Entries.IsEmpty)
             {
+                isUrgent = false;
                 Release(waiting);
             }
         }

@@ -36,7 +36,7 @@ internal sealed class Outbound(INodeHost node, GroupCommit commit) : INodeHost
     public void LetGo(WireStatement statement)
     {
         retiring.Enqueue(statement);
-        commit.Then(retireNext ??= () => node.Retire(retiring.Dequeue()));
+        commit.Later(retireNext ??= () => node.Retire(retiring.Dequeue()));
     }
 
     /// <inheritdoc/>

@@ -114,8 +114,21 @@ internal sealed class Inbox(
         }
     }
 
-    private void Receipt(Link link, Refusal? refusal) =>
-        then(refusal is null ? link.Receipts.Accept ??= ReceiptOf(link, null) : ReceiptOf(link, refusal));
+    private void Receipt(Link link, Refusal? refusal)
+    {
+        if (durable is null)
+        {
+            courier.Receipt(link, refusal);
+        }
+        else if (refusal is null)
+        {
+            durable.Later(link.Receipts.Accept ??= ReceiptOf(link, null));
+        }
+        else
+        {
+            durable.Then(ReceiptOf(link, refusal));
+        }
+    }
 
     private Action ReceiptOf(Link link, Refusal? refusal) => () => courier.Receipt(link, refusal);
 

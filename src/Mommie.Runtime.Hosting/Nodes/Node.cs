@@ -32,6 +32,7 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
     private readonly TaskCompletionSource connected = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private TimeSpan alarm = TimeSpan.MaxValue;
     private int waitingCalls;
+    private bool isWriteTimed;
 
     /// <summary>Makes a node that talks over sockets.</summary>
     /// <param name="setup">What it is made of.</param>
@@ -213,7 +214,7 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
 
             Notify();
             courier.Send();
-            durable?.Write();
+            Write();
         }
         catch (Exception e)
         {
@@ -225,8 +226,7 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
         CountCalls();
         if (core.NextDeadline is { } deadline && deadline < alarm)
         {
-            alarm = deadline;
-            loop.At(deadline, () => Ring(deadline));
+            RingAt(deadline);
         }
     }
 
@@ -286,11 +286,14 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
             case FrameKind.Alive:
                 return null;
             case FrameKind.Envelopes or FrameKind.Accepted or FrameKind.Announcement or FrameKind.Question:
-                return courier.Staged(link, kind, content, message => inbox.Take(link, ChannelOf(link), message), Then);
+                return Staged(link, kind, content);
             default:
                 return $"a frame of the unknown kind {(byte)kind} came";
         }
     }
+
+    private string? Staged(Link link, FrameKind kind, ReadOnlySpan<byte> content) =>
+        courier.Staged(link, kind, content, message => inbox.Take(link, ChannelOf(link), message), Then);
 
     private Principal? ChannelOf(Link link) =>
         link.Peer.Channel && network.Authenticates(link.Peer.Principal) ? link.Peer.Principal : null;
@@ -305,6 +308,29 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
         else
         {
             durable.Then(effect);
+        }
+    }
+
+    // What only acknowledgements wait for goes to disk with the next thing that the node says, or after a short time.
+    private void Write()
+    {
+        if (durable?.Write() == false && !isWriteTimed)
+        {
+            isWriteTimed = true;
+            var flushes = Counters.Flushes;
+            loop.After(
+                setup.Limits.AcknowledgementTime,
+                () =>
+                {
+                    isWriteTimed = false;
+                    if (flushes == Counters.Flushes)
+                    {
+                        durable.Hurry();
+                    }
+
+                    loop.Ready(this);
+                }
+            );
         }
     }
 
@@ -345,6 +371,12 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
                 CallsTaken(taken);
             }
         }
+    }
+
+    private void RingAt(TimeSpan deadline)
+    {
+        alarm = deadline;
+        loop.At(deadline, () => Ring(deadline));
     }
 
     private void Ring(TimeSpan deadline)

@@ -99,7 +99,7 @@ public sealed record NodeSetup
         {
             Plan = directory.Plan,
             Program = program,
-            Self = new(options.Self),
+            Self = new(string.Intern(options.Self)),
             Notary = new Notary(
                 directory.Plan,
                 program.RecordTypes,
@@ -166,10 +166,11 @@ public sealed record NodeSetup
     internal NodeSetting Setting(Action<ExternCall>? answered = null) =>
         new()
         {
-            Principals = [.. Plan.Principals.Select(p => new Principal(p.Name))],
+            // Names that are one object are compared without being read.
+            Principals = [.. Plan.Principals.Select(p => new Principal(string.Intern(p.Name)))],
             Members = Plan.Roles.ToDictionary(
                 r => r.Set,
-                IReadOnlyList<Principal> (r) => [.. r.Members.Select(m => new Principal(m))]
+                IReadOnlyList<Principal> (r) => [.. r.Members.Select(m => new Principal(string.Intern(m)))]
             ),
             Constants = Plan.Constants,
             Assertions = Assertions,

@@ -48,7 +48,7 @@ public sealed class Notary : INotary, IDisposable
             throw new ArgumentException(problem, nameof(plan));
         }
 
-        principals = new(plan.Principals.Select(p => new Principal(p.Name)));
+        principals = new(plan.Principals.Select(p => new Principal(string.Intern(p.Name))));
         if (!principals.TryGetNumber(new(me), out var number))
         {
             throw new ArgumentException($"{me} is no principal of the plan", nameof(me));

@@ -80,6 +80,9 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
     /// <summary>Whether a delay that is over lets its transition fire, or is only being looked at.</summary>
     internal bool MayFire { get; private set; }
 
+    /// <summary>Whether the firing that is under way takes a call.</summary>
+    internal bool TakesCall { get; set; }
+
     internal PrincipalTable Principals { get; }
 
     /// <summary>How the bodies of a node choose: CHOOSE takes the one member that satisfies its condition.</summary>
@@ -182,6 +185,7 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
             Settle();
             if (!agenda.TryDequeue(out var match))
             {
+                DropIdleTimers();
                 return false;
             }
 
@@ -430,6 +434,15 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
         }
     }
 
+    // Nearly every delay is interrupted. Its timer would wake the node for nothing, and make it write to its log.
+    private void DropIdleTimers()
+    {
+        while (timers.TryPeek(out var match, out var due) && !match.MayBeDueAt(due.Item1))
+        {
+            timers.Dequeue();
+        }
+    }
+
     // Everything that waits for what has changed is tried again; delays begin, and end, before the next firing.
     private void Settle()
     {
@@ -457,7 +470,7 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
         Save();
         effects.Begin(Witness is not null);
         var before = Witness is null ? null : Values();
-        HasCalled = false;
+        HasCalled = TakesCall = false;
         try
         {
             if (match is null)

@@ -175,6 +175,14 @@ public sealed class ValueMap<TKey, TValue>
         return builder.ToMap();
     }
 
+    /// <summary>Whether it is quickly seen that another map differs in the value of one key alone.</summary>
+    internal bool DiffersOnlyAt(ValueMap<TKey, TValue> other, out TKey key)
+    {
+        var position = ReferenceEquals(keys, other.keys) ? values.OnlyDifference(other.values) : -1;
+        key = position < 0 ? default! : keys.Members[position];
+        return position >= 0;
+    }
+
     private Option<TValue> Find(TKey key)
     {
         var position = keys.IndexOf(key);

@@ -136,6 +136,9 @@ public sealed class ValueSeq<T> : IReadOnlyCollection<T>, IEquatable<ValueSeq<T>
 
     internal static ValueSeq<T> From(IEnumerable<T> items) => new([.. items]);
 
+    /// <summary>The sequence of the beginning of an array, which nobody changes.</summary>
+    internal static ValueSeq<T> Sharing(T[] items, int count) => new(items, count, null);
+
     /// <summary>The sequence of an array that nobody else has.</summary>
     internal static ValueSeq<T> Owning(T[] items) => items.Length == 0 ? Empty : new(items);
 }
@@ -162,5 +165,5 @@ public static class ValueSeq
     /// <param name="items">The items in order.</param>
     /// <returns>The sequence.</returns>
     public static ValueSeq<T> ToValueSeq<T>(this IEnumerable<T> items)
-        where T : notnull => items as ValueSeq<T> ?? ValueSeq<T>.From(items);
+        where T : notnull => items as ValueSeq<T> ?? (items as ValueSet<T>)?.InOrder() ?? ValueSeq<T>.From(items);
 }

@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Numerics;
 using System.Runtime.CompilerServices;
 using Mommie.Runtime.Sharing;
 
@@ -183,7 +184,12 @@ public sealed class ValueSet<T> : IReadOnlyCollection<T>, IEquatable<ValueSet<T>
         return Or(builder.Parts);
     }
 
-    private ValueSet<T> With(ReadOnlySpan<T> items)
+    /// <summary>The members in their order. What a version sees of its array never changes, so the sequence can use it.</summary>
+    internal ValueSeq<T> InOrder() =>
+        parts.Removed is null ? ValueSeq<T>.Sharing(parts.Items, parts.Length) : ValueSeq<T>.From(this);
+
+    /// <summary>The set with more members.</summary>
+    internal ValueSet<T> With(ReadOnlySpan<T> items)
     {
         var builder = new SetBuilder<T>(parts, items.Length);
         foreach (var item in items)
@@ -198,6 +204,11 @@ public sealed class ValueSet<T> : IReadOnlyCollection<T>, IEquatable<ValueSet<T>
     // half is left is made anew.
     private ValueSet<T> Without(ReadOnlySpan<T> items)
     {
+        if (parts.Index is null)
+        {
+            return FewWithout(items);
+        }
+
         var (count, sum, removed) = (parts.Count, parts.HashSum, default(ulong[]));
         foreach (var item in items)
         {
@@ -217,7 +228,27 @@ public sealed class ValueSet<T> : IReadOnlyCollection<T>, IEquatable<ValueSet<T>
         }
 
         var left = new ValueSet<T>(parts with { Count = count, Removed = removed, HashSum = sum });
-        return parts.Index is null || count < parts.Length / 2 ? From(left) : left;
+        return count < parts.Length / 2 ? From(left) : left;
+    }
+
+    private ValueSet<T> FewWithout(ReadOnlySpan<T> items)
+    {
+        var leaving = 0u;
+        foreach (var item in items)
+        {
+            leaving |= parts.IndexOf(item) is var position and >= 0 ? 1u << position : 0;
+        }
+
+        var left = new T[Count - BitOperations.PopCount(leaving)];
+        for (int from = 0, to = 0; from < Count; from++)
+        {
+            if ((leaving & (1u << from)) == 0)
+            {
+                left[to++] = parts.Items[from];
+            }
+        }
+
+        return Or(new(left, left.Length, left.Length, null, null, 0));
     }
 
     private ValueSet<T> Or(SetParts<T> changed) => changed.Count == Count ? this : new(changed);
@@ -231,14 +262,14 @@ public static class ValueSet
     /// <param name="members">The members.</param>
     /// <returns>The set.</returns>
     public static ValueSet<T> Of<T>(params T[] members)
-        where T : notnull => ValueSet<T>.From(members);
+        where T : notnull => ValueSet<T>.Empty.With(members);
 
     /// <summary>The set of the given members, for collection expressions: <c>ValueSet&lt;long&gt; s = [1, 2];</c>.</summary>
     /// <typeparam name="T">The type of the members.</typeparam>
     /// <param name="members">The members.</param>
     /// <returns>The set.</returns>
     public static ValueSet<T> Create<T>(ReadOnlySpan<T> members)
-        where T : notnull => ValueSet<T>.From(members.ToArray());
+        where T : notnull => ValueSet<T>.Empty.With(members);
 
     /// <summary>The set of the values of a collection of any kind.</summary>
     /// <typeparam name="T">The type of the members.</typeparam>

@@ -189,7 +189,9 @@ type Store(cx: Context, node: Node) =
             name
 
     /// Where matches wait for a bound to pass their number: its name.
-    member _.Threshold(keyType: CsType, bound: CsExpr, sign: string, isLargestFirst: bool, changes: CsExpr list) =
+    member _.Threshold
+        (keyType: CsType, bound: CsExpr, isOfMap: bool, sign: string, isLargestFirst: bool, changes: CsExpr list)
+        =
         let text = sign + " " + Printer.printExpr 0 bound
 
         match thresholds.TryGetValue text with
@@ -216,7 +218,9 @@ type Store(cx: Context, node: Node) =
                  keyType,
                  [
                      Word "this"
-                     Lambda([ "each" ], CheckedValue bound)
+                     match bound with
+                     | CsExpr.Index(Member(Word "this", _) as map, Word "each") when isOfMap -> Lambda([], map)
+                     | _ -> Lambda([ "each" ], CheckedValue bound)
                      Lambda([ "own"; "now" ], Infix(sign, Word "own", Word "now"))
                      Word(if isLargestFirst then "true" else "false")
                  ]

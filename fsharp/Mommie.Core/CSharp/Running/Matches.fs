@@ -374,10 +374,16 @@ let declaration
             | BinaryOp.Greater -> ">", true
             | _ -> ">=", true
 
+        let isOfMap =
+            match b.Moving.Node with
+            | MapAt({ Type = TMap(keys, TInt) }, _) -> cx.Type keys = keyType
+            | _ -> false
+
         let name =
             store.Threshold(
                 keyType,
                 translate here TInt b.Moving,
+                isOfMap,
                 sign,
                 isLargestFirst,
                 changes cx n (ofExprs n [ b.Moving ]) []

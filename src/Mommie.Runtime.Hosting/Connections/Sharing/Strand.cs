@@ -18,12 +18,25 @@ internal sealed class Strand(Trunk trunk, EventLoop loop, int number, HostLimits
     private int count;
     private volatile bool isEnded;
 
+    /// <summary>
+    /// Is offered what comes next, on the event loop, and says how many bytes it took: its reader need not wake up. The offer ends
+    /// with the first byte that is left to be read.
+    /// </summary>
+    public Func<ReadOnlySpan<byte>, int>? Taker { private get; set; }
+
     /// <summary>Whose it is has been proved: strangers do not hold the trunk open.</summary>
     public void Prove() => trunk.Proved?.Invoke();
 
     /// <summary>Takes what has come for it.</summary>
     public void Receive(ReadOnlySpan<byte> bytes)
     {
+        bytes = bytes[(Taker?.Invoke(bytes) ?? 0)..];
+        if (bytes.IsEmpty)
+        {
+            return;
+        }
+
+        Taker = null;
         if (!TryKeep(bytes))
         {
             // Nobody reads it.

@@ -14,6 +14,9 @@ internal sealed record Line(int? RecordType, bool[] From, bool[] To, int[] Schem
 /// <summary>Which line of a plan concerns whom: the first of its section that matches.</summary>
 internal sealed class LineTable
 {
+    // So many are read sooner than an answer is looked up.
+    private const int FewLines = 8;
+
     private const int Remembered = 1 << 16;
 
     private readonly Line[] authentication;
@@ -156,6 +159,12 @@ internal sealed class LineTable
 
     private Line? First(bool authenticates, int recordType, int from, int to)
     {
+        var section = authenticates ? authentication : nonRepudiation;
+        if (section.Length <= FewLines)
+        {
+            return Find(section, recordType, from, to);
+        }
+
         var key = (authenticates, recordType, from, to);
         if (!first.TryGetValue(key, out var line))
         {
@@ -165,13 +174,23 @@ internal sealed class LineTable
                 first.Clear();
             }
 
-            line = Find(authenticates ? authentication : nonRepudiation, recordType, from, to);
+            line = Find(section, recordType, from, to);
             first.Add(key, line);
         }
 
         return line;
     }
 
-    private static Line? Find(Line[] section, int recordType, int from, int to) =>
-        Array.Find(section, l => (l.RecordType is null || l.RecordType == recordType) && l.From[from] && l.To[to]);
+    private static Line? Find(Line[] section, int recordType, int from, int to)
+    {
+        foreach (var line in section)
+        {
+            if ((line.RecordType is null || line.RecordType == recordType) && line.From[from] && line.To[to])
+            {
+                return line;
+            }
+        }
+
+        return null;
+    }
 }

@@ -115,16 +115,26 @@ internal sealed class TokenRules(LineTable lines)
         FindEvidence(text);
         foreach (var line in evidence)
         {
-            if (
-                line is not null
-                && !Array.Exists(line.Schemes, s => s == Scheme.Channel ? byChannel : verified.Contains(s))
-            )
+            if (line is not null && !IsMet(line))
             {
                 return false;
             }
         }
 
         return true;
+
+        bool IsMet(Line line)
+        {
+            foreach (var scheme in line.Schemes)
+            {
+                if (scheme == Scheme.Channel ? byChannel : verified.Contains(scheme))
+                {
+                    return true;
+                }
+            }
+
+            return false;
+        }
     }
 
     /// <summary>Whether evidence convinces an auditor.</summary>

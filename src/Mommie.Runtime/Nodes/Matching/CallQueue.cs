@@ -35,7 +35,11 @@ public sealed class CallQueue(NodeCore core)
         }
     }
 
-    internal void Take() => core.Then(Drop);
+    internal void Take()
+    {
+        core.TakesCall = true;
+        core.Then(Drop);
+    }
 }
 
 /// <summary>A call that waits for a transition.</summary>

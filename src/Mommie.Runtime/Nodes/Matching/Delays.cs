@@ -21,6 +21,9 @@ internal sealed class Delays<TInstance>
     /// <summary>The match is looked at: which of its instances are enabled has to be found out anew.</summary>
     internal void Begin() => look++;
 
+    /// <summary>Whether some delay may be over at a time; exact where there is one.</summary>
+    internal bool MayBeDueAt(TimeSpan time) => others?.Count > 0 || (ofFirst.Look > 0 && ofFirst.Due <= time);
+
     /// <summary>An instance is enabled.</summary>
     /// <param name="instance">The instance.</param>
     /// <param name="due">When its delay is over.</param>

@@ -8,20 +8,20 @@ public sealed class Held<TRecord>
     internal Held(WireStatement wire, TRecord record)
     {
         Wire = wire;
-        Said = new(wire.Issuer, wire.Verifiers, wire.Auditors, record);
+        Record = record;
     }
 
     /// <summary>The statement as patterns see it.</summary>
-    public Said<TRecord> Said { get; }
+    public Said<TRecord> Said => new(Wire.Issuer, Wire.Verifiers, Wire.Auditors, Record);
 
     /// <summary>The statement as it travels.</summary>
     public WireStatement Wire { get; }
 
     /// <summary>Who vouches.</summary>
-    public Principal Issuer => Said.Issuer;
+    public Principal Issuer => Wire.Issuer;
 
     /// <summary>What is said.</summary>
-    public TRecord Record => Said.Record;
+    public TRecord Record { get; }
 
     /// <summary>Whether the node said that it will not need the statement again.</summary>
     public bool IsRetired { get; internal set; }

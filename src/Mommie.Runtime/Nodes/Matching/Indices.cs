@@ -21,19 +21,30 @@ public sealed class Index<TElement, TKey>(NodeCore core, Func<TElement, TKey> ke
     where TElement : class
     where TKey : notnull
 {
-    private readonly Dictionary<TKey, List<TElement>> elements = [];
+    // An element, or a list of several: most values have one.
+    private readonly Dictionary<TKey, object> elements = [];
 
     /// <summary>The elements with a value.</summary>
     /// <param name="value">The value.</param>
     /// <returns>The elements, in the order in which they came.</returns>
-    public IReadOnlyList<TElement> this[TKey value] => elements.TryGetValue(value, out var found) ? found : [];
+    public IReadOnlyList<TElement> this[TKey value] =>
+        elements.TryGetValue(value, out var found)
+            ? found as List<TElement> ?? (IReadOnlyList<TElement>)[(TElement)found]
+            : [];
 
     internal void Add(TElement element)
     {
         if (core.TryValue(key, element, out var value))
         {
-            ref var list = ref CollectionsMarshal.GetValueRefOrAddDefault(elements, value, out _);
-            (list ??= new(1)).Add(element);
+            ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(elements, value, out _);
+            if (known is List<TElement> list)
+            {
+                list.Add(element);
+            }
+            else
+            {
+                known = known is null ? element : new List<TElement> { (TElement)known, element };
+            }
         }
     }
 
@@ -41,9 +52,8 @@ public sealed class Index<TElement, TKey>(NodeCore core, Func<TElement, TKey> ke
     {
         if (
             core.TryValue(key, element, out var value)
-            && elements.TryGetValue(value, out var list)
-            && list.Remove(element)
-            && list.Count == 0
+            && elements.TryGetValue(value, out var known)
+            && (known is List<TElement> list ? list.Remove(element) && list.Count == 0 : known == element)
         )
         {
             elements.Remove(value);

@@ -30,6 +30,9 @@ public abstract class Match
     /// <returns>Whether there is one.</returns>
     internal abstract bool Find();
 
+    /// <summary>Whether the delay of some instance may be over at a time.</summary>
+    internal abstract bool MayBeDueAt(TimeSpan time);
+
     /// <summary>The instance found has fired.</summary>
     internal abstract void HasFired();
 
@@ -61,6 +64,8 @@ public abstract class Match<TInstance>(Transition<TInstance> transition) : Match
 
     internal override TransitionState Transition => transition;
 
+    internal override bool MayBeDueAt(TimeSpan time) => delays?.MayBeDueAt(time) == true;
+
     internal override bool Find()
     {
         isChosen = false;
@@ -90,7 +95,12 @@ public abstract class Match<TInstance>(Transition<TInstance> transition) : Match
     internal override void HasFired()
     {
         delays?.Remove(chosen!);
-        transition.Fired.Add(chosen!);
+
+        // A call is part of its instance, and never comes again.
+        if (!transition.Core.TakesCall)
+        {
+            transition.Fired.Add(chosen!);
+        }
     }
 
     /// <summary>Whether an instance has fired at this node before.</summary>

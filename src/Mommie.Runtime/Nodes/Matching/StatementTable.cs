@@ -262,7 +262,7 @@ public sealed class StatementTable<TRecord> : StatementTable
         );
 
     private WireStatement Make(ValueSet<Principal> verifiers, Auditors auditors, TRecord record) =>
-        new(core.Me, verifiers, auditors, number, core.Encode(format, record));
+        new(core.Me, core.Principals.Shared(verifiers), auditors, number, core.Encode(format, record));
 
     private void Follow(IFollower<TRecord> follower)
     {
@@ -300,7 +300,7 @@ public sealed class StatementTable<TRecord> : StatementTable
 
     private bool IsFiltered(Said<TRecord> said)
     {
-        foreach (var filter in filters.Values)
+        foreach (var (_, filter) in filters)
         {
             if (core.Satisfies(filter, said))
             {

@@ -3,7 +3,7 @@ namespace Mommie.Runtime.Sharing;
 /// <summary>An immutable array. A changed copy shares all but the few nodes above the changed item.</summary>
 internal readonly struct Trie<T>
 {
-    private const int Bits = 4;
+    private const int Bits = 3;
     private const int Width = 1 << Bits;
 
     // A T[] where `height` is 0, otherwise an object[] of nodes that are lower by `Bits`. Nodes are as long as they are full.
@@ -51,6 +51,35 @@ internal readonly struct Trie<T>
         var isFull = index == Width << height;
         var (top, level) = isFull ? (new object[] { root }, height + Bits) : (root, height);
         return new(Changed(top, level, index, item), level, Math.Max(Count, index + 1));
+    }
+
+    /// <summary>The one place at which another array of the same length can differ; -1 where that is not quickly seen.</summary>
+    internal int OnlyDifference(Trie<T> other)
+    {
+        if (Count != other.Count || height != other.height)
+        {
+            return -1;
+        }
+
+        var (mine, theirs, index) = (root, other.root, 0);
+        for (var level = height; level > 0; level -= Bits)
+        {
+            var at = OnlyDifference((object[])mine, (object[])theirs);
+            if (at < 0)
+            {
+                return -1;
+            }
+
+            (mine, theirs, index) = (((object[])mine)[at], ((object[])theirs)[at], index | (at << level));
+        }
+
+        return OnlyDifference((T[])mine, (T[])theirs) is var last and >= 0 ? index | last : -1;
+    }
+
+    private static int OnlyDifference<TItem>(TItem[] mine, TItem[] theirs)
+    {
+        var at = mine.AsSpan().CommonPrefixLength(theirs);
+        return at < mine.Length && mine.AsSpan(at + 1).SequenceEqual(theirs.AsSpan(at + 1), null) ? at : -1;
     }
 
     private static object Changed(object? node, int level, int index, T item)

@@ -1,0 +1,116 @@
+namespace Mommie.Runtime.Nodes.Matching;
+
+/// <summary>
+/// Matches that wait for a bound to pass a number of their own, as in <c>req.stamp > last[c]</c>: a change of the bound wakes
+/// those alone for which the condition holds now, however many others wait.
+/// </summary>
+/// <typeparam name="TKey">What the bound depends on besides the node's variables.</typeparam>
+public sealed class Thresholds<TKey> : Waiting
+    where TKey : notnull
+{
+    private readonly Dictionary<TKey, PriorityQueue<(Match Match, int Ticket), long>> waiting = [];
+    private readonly NodeCore core;
+    private readonly Func<TKey, long> bound;
+    private readonly Func<long, long, bool> holds;
+    private readonly bool isLargestFirst;
+    private readonly Func<ValueMap<TKey, long>>? bounds;
+    private ValueMap<TKey, long>? seen;
+
+    /// <summary>Waits for the bound of a condition.</summary>
+    /// <param name="core">The node.</param>
+    /// <param name="bound">The bound.</param>
+    /// <param name="holds">The condition, on a match's number and the bound.</param>
+    /// <param name="isLargestFirst">Whether the condition holds of larger numbers first.</param>
+    /// <param name="changes">What the bound reads.</param>
+    public Thresholds(
+        NodeCore core,
+        Func<TKey, long> bound,
+        Func<long, long, bool> holds,
+        bool isLargestFirst,
+        params ReadOnlySpan<Waits> changes
+    )
+        : base(core)
+    {
+        this.core = core;
+        this.bound = bound;
+        this.holds = holds;
+        this.isLargestFirst = isLargestFirst;
+        foreach (var change in changes)
+        {
+            change.Follow(this);
+        }
+    }
+
+    /// <summary>Waits for the entries of a map: a change of one entry costs the same however many there are.</summary>
+    /// <param name="core">The node.</param>
+    /// <param name="bounds">The map.</param>
+    /// <param name="holds">The condition, on a match's number and its entry.</param>
+    /// <param name="isLargestFirst">Whether the condition holds of larger numbers first.</param>
+    /// <param name="changes">Says that the map has changed.</param>
+    public Thresholds(
+        NodeCore core,
+        Func<ValueMap<TKey, long>> bounds,
+        Func<long, long, bool> holds,
+        bool isLargestFirst,
+        params ReadOnlySpan<Waits> changes
+    )
+        : this(core, key => bounds()[key], holds, isLargestFirst, changes) => this.bounds = bounds;
+
+    /// <summary>Lets a match wait.</summary>
+    /// <param name="match">The match.</param>
+    /// <param name="key">What its bound depends on.</param>
+    /// <param name="number">Its number.</param>
+    public void Add(Match match, TKey key, long number)
+    {
+        ArgumentNullException.ThrowIfNull(match);
+        if (!waiting.TryGetValue(key, out var queue))
+        {
+            waiting[key] = queue = new();
+        }
+
+        // Who waits elsewhere too leaves its place here behind when it is woken there.
+        if (queue.Count >= 16 && queue.Count == queue.EnsureCapacity(0))
+        {
+            var left = queue.UnorderedItems.Where(w => w.Element.Match.Ticket == w.Element.Ticket).ToList();
+            queue.Clear();
+            queue.EnsureCapacity(2 * left.Count);
+            queue.EnqueueRange(left);
+        }
+
+        queue.Enqueue((match, match.Ticket), isLargestFirst ? ~number : number);
+    }
+
+    private protected override void WakeAll()
+    {
+        (var before, seen) = (seen, bounds?.Invoke());
+        if (before is null || !seen!.DiffersOnlyAt(before, out var changed))
+        {
+            foreach (var (key, queue) in waiting)
+            {
+                Wake(key, queue);
+            }
+        }
+        else if (waiting.TryGetValue(changed, out var queue))
+        {
+            Wake(changed, queue);
+        }
+    }
+
+    private void Wake(TKey key, PriorityQueue<(Match Match, int Ticket), long> queue)
+    {
+        if (queue.Count == 0)
+        {
+            return;
+        }
+
+        // A bound without a value ends every delay that depends on it.
+        var hasValue = core.TryValue(bound, key, out var now);
+        while (
+            queue.TryPeek(out var next, out var number) && (!hasValue || holds(isLargestFirst ? ~number : number, now))
+        )
+        {
+            queue.Dequeue();
+            Consider(next.Match, next.Ticket);
+        }
+    }
+}
