@@ -8,7 +8,7 @@ namespace Mommie.Cli.Tests.Documented;
 /// <summary>Does what a page asks for, in a directory of its own that looks like a clone.</summary>
 internal sealed class PageRun : IDisposable
 {
-    private static readonly string[] OfTheClone = ["specs", "samples"];
+    private static readonly string[] OfTheClone = ["specs", "samples", "tests"];
 
     // What several pages show is run once. Only what reads the clone alone, and writes nothing, is kept.
     private static readonly ConcurrentDictionary<string, Lazy<(int Code, string Output)>> Known = new();
