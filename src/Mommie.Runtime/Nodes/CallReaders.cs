@@ -13,9 +13,19 @@ internal sealed class CallReaders(INodeCore node)
     internal void Write(WireWriter writer, NodeCall call)
     {
         writer.WriteText(call.Port);
-        foreach (var (argument, value) in inputs[call.Port].Zip(call.Arguments))
+
+        // A logged call holds its content itself, so that it waits for no chunk store.
+        writer.InlinesValues = true;
+        try
         {
-            argument.Write(writer, value);
+            foreach (var (argument, value) in inputs[call.Port].Zip(call.Arguments))
+            {
+                argument.Write(writer, value);
+            }
+        }
+        finally
+        {
+            writer.InlinesValues = false;
         }
     }
 
@@ -27,6 +37,7 @@ internal sealed class CallReaders(INodeCore node)
         }
 
         var values = new List<object>();
+        reader.InlinesValues = true;
         foreach (var argument in readers)
         {
             if (!argument.TryRead(ref reader, out var value))

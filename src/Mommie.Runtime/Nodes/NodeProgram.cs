@@ -1,4 +1,5 @@
 using Mommie.Runtime.Wire;
+using Mommie.Runtime.Wire.Chunks;
 
 namespace Mommie.Runtime.Nodes;
 
@@ -91,6 +92,17 @@ public sealed class NodeSetting
 
     /// <summary>How many bytes of statements a node keeps of one issuer before it refuses new ones.</summary>
     public long BudgetPerIssuer { get; init; } = 64L << 20;
+
+    /// <summary>The node's chunks; null if the deployment chunks no TYPE.</summary>
+    internal ChunkStore? Chunks { get; init; }
+
+    /// <summary>The format of a TYPE under this deployment, which may replace large values by their Merkle roots.</summary>
+    /// <typeparam name="T">The emitted type.</typeparam>
+    /// <param name="type">The name of the TYPE.</param>
+    /// <param name="format">The application's format.</param>
+    /// <returns>The format for statements and snapshots.</returns>
+    public Format<T> FormatOf<T>(string type, Format<T> format)
+        where T : class => Chunks?.FormatOf(type, format) ?? format;
 
     /// <summary>The members of a role.</summary>
     /// <param name="set">The name of the role's set.</param>

@@ -85,6 +85,20 @@ public static class Formats
     )
         where T : class => new OpaqueFormat<T>(write, read, fromText);
 
+    /// <summary>
+    /// A TYPE whose values are large and change in part, such as an application's state. Equal values must have equal pages,
+    /// whatever their history. Under a deployment that chunks the TYPE, unchanged pages are not hashed, stored or sent again;
+    /// under any other, values are written inline. An exception from <paramref name="read"/> or <paramref name="fromText"/> is
+    /// a rejection.
+    /// </summary>
+    /// <typeparam name="T">The emitted type.</typeparam>
+    /// <param name="write">The pages of a value.</param>
+    /// <param name="read">The value of some pages, or null. It may keep them, and must have these pages again.</param>
+    /// <param name="fromText">The value that a word or a quoted string stands for, or null.</param>
+    /// <returns>The format.</returns>
+    public static Format<T> Paged<T>(Func<T, PagedValue> write, Func<PagedValue, T?> read, Func<string, T?> fromText)
+        where T : class => new PagedFormat<T>(write, read, fromText);
+
     /// <summary>A tuple of two.</summary>
     /// <typeparam name="T1">The type of the first member.</typeparam>
     /// <typeparam name="T2">The type of the second member.</typeparam>

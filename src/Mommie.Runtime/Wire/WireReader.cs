@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using System.Text.Unicode;
+using Mommie.Runtime.Wire.Chunks;
 
 namespace Mommie.Runtime.Wire;
 
@@ -28,6 +29,12 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, PrincipalTable principals
 
     /// <summary>The first thing that was wrong; null where nothing was.</summary>
     public readonly ReadError? Error => expected is null ? null : new ReadError(errorPosition, expected, null);
+
+    /// <inheritdoc cref="WireWriter.InlinesValues"/>
+    internal bool InlinesValues { get; set; }
+
+    /// <summary>If set, Merkle roots are collected here instead of being resolved, and the value that is read is unusable.</summary>
+    internal List<RootReference>? Roots { get; init; }
 
     /// <summary>Says what is wrong with the bytes.</summary>
     /// <param name="what">What would have been right: <c>TRUE or FALSE as 1 or 0</c>.</param>
@@ -165,6 +172,25 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, PrincipalTable principals
 
         value = Encoding.UTF8.GetString(utf8);
         return true;
+    }
+
+    /// <summary>Reads the inline encoding of a paged value, and copies the pages.</summary>
+    internal bool TryReadPages([MaybeNullWhen(false)] out PagedValue value)
+    {
+        value = null;
+        if (!TryReadCount(out var count) || count > PagedValue.MaxPages)
+        {
+            return false;
+        }
+
+        var pages = new List<Page>();
+        while (pages.Count < count && TryReadBlock(out var page) && page.Length <= Page.MaxLength)
+        {
+            pages.Add(new(page.ToArray()));
+        }
+
+        value = pages.Count == count ? new(pages) : null;
+        return value is not null;
     }
 
     /// <summary>Goes into a record that may contain itself.</summary>

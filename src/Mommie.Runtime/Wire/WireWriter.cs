@@ -29,6 +29,9 @@ public sealed class WireWriter(PrincipalTable principals)
     /// <summary>What is written; valid until the writer is used again.</summary>
     public ReadOnlySpan<byte> Written => buffer.AsSpan(0, Length);
 
+    /// <summary>Whether values of chunked TYPEs have their plain encoding, so that the bytes stand alone.</summary>
+    internal bool InlinesValues { get; set; }
+
     /// <summary>Begins anew with no bytes.</summary>
     public void Reset()
     {
@@ -129,6 +132,9 @@ public sealed class WireWriter(PrincipalTable principals)
 
         Length += written;
     }
+
+    /// <summary>Takes back the value that was written last.</summary>
+    internal void Truncate(int length) => Length = length;
 
     /// <summary>Goes into a record that may contain itself.</summary>
     internal void Enter()

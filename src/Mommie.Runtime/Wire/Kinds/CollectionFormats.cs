@@ -30,7 +30,7 @@ internal sealed class OptionFormat<T>(Format<T> inside) : Format<Option<T>>
                 return false;
             }
 
-            value = Option.Some(some);
+            value = reader.Roots is null ? Option.Some(some) : default;
         }
 
         return true;
@@ -163,8 +163,8 @@ internal sealed class SetFormat<T>(Format<T> member) : Format<ValueSet<T>>
             before = (start, reader.Position);
         }
 
-        value = ValueSet<T>.From(members.ToArray());
-        return value.Count == count || reader.Fail("different members", begin);
+        value = ValueSet<T>.From(reader.Roots is null ? members.ToArray() : []);
+        return value.Count == count || reader.Roots is not null || reader.Fail("different members", begin);
     }
 
     public override bool TryParse(ref ValueText text, [MaybeNullWhen(false)] out ValueSet<T> value)
@@ -241,7 +241,7 @@ internal sealed class MapFormat<TKey, TValue>(Format<TKey> key, Format<TValue> v
                 return false;
             }
 
-            if (!entries.TryAdd(k, v, out _))
+            if (reader.Roots is null && !entries.TryAdd(k, v, out _))
             {
                 return reader.Fail("different keys", begin);
             }

@@ -6,13 +6,11 @@ internal sealed class OpaqueFormat<T>(
     Func<T, ReadOnlyMemory<byte>> write,
     Func<ReadOnlyMemory<byte>, T?> read,
     Func<string, T?> fromText
-) : Format<T>
+) : ApplicationFormat<T>(fromText)
     where T : class
 {
     private const int RecentValues = 512;
     private const int LongestRecent = 256;
-
-    private static readonly string Expected = "a value of " + typeof(T).Name;
 
     // One value comes in a record of each phase of a protocol: it is read once, and held once. Any thread may replace an entry.
     private readonly Tuple<byte[], T>?[] recent = new Tuple<byte[], T>?[RecentValues];
@@ -55,26 +53,5 @@ internal sealed class OpaqueFormat<T>(
 
         value = null;
         return reader.Fail(Expected, start);
-    }
-
-    public override bool TryParse(ref ValueText text, [MaybeNullWhen(false)] out T value)
-    {
-        var start = text.Next;
-        value = null;
-        if (!text.TryReadOpaque(out var word))
-        {
-            return false;
-        }
-
-        try
-        {
-            value = fromText(word.ToString());
-        }
-        catch (Exception)
-        {
-            // A refusal, like null.
-        }
-
-        return value is not null || text.Fail(Expected, start);
     }
 }
