@@ -16,8 +16,8 @@ internal sealed record PreparationOptions
     /// <summary>The assembly with the classes of the deployment's own mechanisms; null where there is none.</summary>
     internal string? Mechanisms { get; init; }
 
-    /// <summary>The address of the first principal for which the deployment has none.</summary>
-    internal required NodeAddress FirstAddress { get; init; }
+    /// <summary>The address of the first principal for which the deployment has none; null leaves those without one.</summary>
+    internal required NodeAddress? FirstAddress { get; init; }
 
     /// <summary>Whether nodes will listen at the deployment's addresses. <c>run</c> and <c>simulate</c> ignore them.</summary>
     internal bool UsesAddresses { get; init; }
@@ -60,7 +60,7 @@ internal static class Preparation
                 "MOM8001",
                 Severity.Error,
                 SourceSpan.WholeFile(""),
-                $"there are not enough ports from {options.FirstAddress.Port} on for {resolved.Principals.Count} principals",
+                $"there are not enough ports from {options.FirstAddress!.Port} on for {resolved.Principals.Count} principals",
                 "Begin with a smaller port: --addresses 127.0.0.1:7101."
             );
             return new(null, [.. report.Diagnostics, none], ExitCode.Input);
@@ -102,11 +102,13 @@ internal static class Preparation
         return new(deployment.Path, line, column, line, column + found.Length);
     }
 
-    private static Dictionary<string, string>? Addresses(ResolvedPlan plan, NodeAddress first)
+    private static Dictionary<string, string>? Addresses(ResolvedPlan plan, NodeAddress? first)
     {
         var addresses = plan
             .Principals.Where(p => p.Address is not null)
             .ToDictionary(p => p.Name, p => p.Address!, StringComparer.Ordinal);
+        if (first is null)
+            return addresses;
         var taken = addresses.Values.ToHashSet(StringComparer.Ordinal);
         var port = first.Port;
         foreach (var principal in plan.Principals.Where(p => p.Address is null))
@@ -136,7 +138,10 @@ internal static class Preparation
                 ProofVerdict.Refuted => "refuted",
                 _ => "undecided",
             },
-            Principals = [.. plan.Principals.Select(p => new PlanPrincipal(p.Name, p.Role, addresses[p.Name]))],
+            Principals =
+            [
+                .. plan.Principals.Select(p => new PlanPrincipal(p.Name, p.Role, addresses.GetValueOrDefault(p.Name))),
+            ],
             Roles = [.. plan.Roles.Select(r => new PlanRole(r.Name, r.Set, r.Members))],
             Constants = plan.Constants,
             Timeouts = plan.Timeouts,

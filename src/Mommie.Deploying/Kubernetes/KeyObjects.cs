@@ -25,12 +25,12 @@ internal static class KeyObjects
                 );
             if (!PlanText.TryRead(File.ReadAllBytes(plan), out var made, out var error))
                 throw new InputException("MOM8002", plan, $"it is no plan: {error}", null);
-            if (made.DeploymentHash != estate.Plan.DeploymentHash)
+            if (!PlanRevisions.IsIntact(made) || HashOfCurrentSettings(made) != estate.Plan.DeploymentHash)
                 throw new InputException(
                     "MOM8002",
                     plan,
                     $"these keys were made for {made.Deployment} as it was then, or with other members or times",
-                    "Make them anew, with the same options."
+                    "Run `mommie keys --update` or make them anew, with the same options."
                 );
             var name = Names.Of(estate, member);
             var secrets = Contents(Path.Combine(directory, "secret"));
@@ -64,6 +64,10 @@ internal static class KeyObjects
                         $"Copy this directory to the volume claim state-{Names.OfPod(estate, m)} before the pod starts, or make new keys."
                     )
                 );
+
+    // Limits and the backup come from options of `keys`, not from the deployment.
+    private static string HashOfCurrentSettings(Plan plan) =>
+        PlanText.HashOf(plan with { Backup = null, Limits = null, Revision = null });
 
     private static List<(string, object?)> Contents(string directory) =>
         !Directory.Exists(directory)

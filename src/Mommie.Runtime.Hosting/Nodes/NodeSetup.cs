@@ -69,6 +69,9 @@ public sealed record NodeSetup
     /// <summary>Where the steps of the node go; null where it tells none.</summary>
     internal TraceFile? Trace { get; init; }
 
+    /// <summary>The host's own quota, if the plan overrides limits. Log entries older than any revision replay under it.</summary>
+    internal long? UnrevisedIssuerBytes { get; init; }
+
     /// <summary>Makes a node of the directory that <c>mommie keys</c> wrote for it.</summary>
     /// <param name="program">The generated program.</param>
     /// <param name="options">The directory, and whose it is.</param>
@@ -81,6 +84,12 @@ public sealed record NodeSetup
     {
         if (!NodeDirectory.Open(options.Directory, options.Self, out var directory, out var error))
         {
+            throw new SettingException(error);
+        }
+
+        if (!PlanLimits.TryApply(directory.Plan, options.Limits, out var limits, out error))
+        {
+            directory.Dispose();
             throw new SettingException(error);
         }
 
@@ -105,7 +114,7 @@ public sealed record NodeSetup
                 program.RecordTypes,
                 options.Self,
                 directory.Keys,
-                Math.Max(256L << 20, options.Limits.IssuerBytes)
+                Math.Max(256L << 20, limits.IssuerBytes)
             ),
             Application = application,
             Channel = directory.Channel,
@@ -113,7 +122,8 @@ public sealed record NodeSetup
             Log = log,
             Trace = trace,
             AllowUnproved = options.AllowUnproved,
-            Limits = options.Limits,
+            Limits = limits,
+            UnrevisedIssuerBytes = directory.Plan.Limits is null ? null : options.Limits.IssuerBytes,
         };
     }
 
@@ -177,8 +187,12 @@ public sealed record NodeSetup
             Answered = answered,
             Undone = new UndoneLog(Logger, Self, Time).Write,
             BudgetPerIssuer = Limits.IssuerBytes,
-            Durations = Plan.Timeouts.ToDictionary(t => t.Key, t => TimeSpan.FromMicroseconds(t.Value) * Patience()),
+            Durations = DurationsOf(Plan),
         };
+
+    /// <summary>The timeouts of a plan, with this node's jitter.</summary>
+    internal Dictionary<string, TimeSpan> DurationsOf(Plan plan) =>
+        plan.Timeouts.ToDictionary(t => t.Key, t => TimeSpan.FromMicroseconds(t.Value) * Patience());
 
     // Nodes that wait equally long for the same thing give up together, and may do so for ever: each of two candidates votes for
     // itself. So each member of a role waits a little longer than the one before it, the last one almost a fifth.

@@ -131,10 +131,11 @@ public static class KeyDirectories
 
     private static void Write(Plan plan, string directory)
     {
-        var named = plan with
+        var first = plan with { Revision = null };
+        var named = first with
         {
             Epoch = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16)),
-            DeploymentHash = PlanText.HashOf(plan),
+            DeploymentHash = PlanText.HashOf(first),
         };
         var keys = KeySet.Create(named);
         using var authority = new ChannelAuthority(named, DateTimeOffset.UtcNow);

@@ -38,6 +38,9 @@ public sealed class NodeDirectory : IDisposable
     /// <summary>What it authenticates channels with; null where the plan has none for it.</summary>
     public ChannelIdentity? Channel { get; }
 
+    /// <summary>The path of the principal's own directory.</summary>
+    internal string Location => path;
+
     /// <summary>Whether the principal has started with these keys before.</summary>
     internal bool IsUsed => File.Exists(Path.Combine(path, KeyFiles.Started));
 
@@ -62,15 +65,8 @@ public sealed class NodeDirectory : IDisposable
         var file = Path.Combine(own, KeyFiles.Plan);
         try
         {
-            if (!PlanText.TryRead(File.ReadAllBytes(file), out var plan, out error))
+            if (!PlanFiles.TryRead(file, out var plan, out error))
             {
-                error = $"{file} is no plan: {error}";
-                return false;
-            }
-
-            if (plan.DeploymentHash != PlanText.HashOf(plan))
-            {
-                error = $"{file} was changed after its keys were made: other principals do not run by it";
                 return false;
             }
 

@@ -20,7 +20,7 @@ public sealed record Plan
     /// <summary>The name of the deployment.</summary>
     public required string Deployment { get; init; }
 
-    /// <summary>A hash of everything else in this plan but the epoch and addresses.</summary>
+    /// <summary>A hash of everything else in this plan but the epoch and addresses, as it was at revision 0.</summary>
     public required string DeploymentHash { get; init; }
 
     /// <summary>Names the set of keys: tokens of another epoch are refused.</summary>
@@ -61,6 +61,20 @@ public sealed record Plan
     /// <summary>Fields that are sent as their hash. Null: none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<PlanDigest>? Digests { get; init; }
+
+    /// <summary>The SHA-256, in hexadecimal, of the backup that the application starts from. Null: it starts empty.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Backup { get; init; }
+
+    /// <summary>Overrides of the host's limits by name, in bytes, microseconds or items. Null: none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyDictionary<string, long>? Limits { get; init; }
+
+    /// <summary>Null until the first <c>mommie keys --update</c>.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal PlanRevision? Revision { get; init; }
 }
 
 /// <summary>A principal of a plan.</summary>

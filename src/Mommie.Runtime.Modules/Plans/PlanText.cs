@@ -86,7 +86,10 @@ public static class PlanText
 
     private static bool HasNullEntry(Plan plan) =>
         plan.Constants.Values.Any(value => value is null)
-        || (plan.Dissemination ?? []).SelectMany(line => line.Stages).Any(s => s.Holders.Values.Any(h => h is null));
+        || (plan.Dissemination ?? [])
+            .Concat(plan.Revision?.First.Dissemination ?? [])
+            .SelectMany(line => line.Stages)
+            .Any(s => s.Holders.Values.Any(h => h is null));
 
     private static ReadOnlySpan<byte> ToUtf8(ReadOnlySpan<byte> text) =>
         ByteOrderMark.EncodingOf(text) is { } encoding
@@ -97,8 +100,12 @@ public static class PlanText
         plan with
         {
             Constants = new SortedDictionary<string, string>(plan.Constants.ToDictionary(), StringComparer.Ordinal),
-            Timeouts = new SortedDictionary<string, long>(plan.Timeouts.ToDictionary(), StringComparer.Ordinal),
+            Timeouts = Sorted(plan.Timeouts),
+            Limits = plan.Limits is null ? null : Sorted(plan.Limits),
         };
+
+    private static SortedDictionary<string, long> Sorted(IReadOnlyDictionary<string, long> values) =>
+        new(values.ToDictionary(), StringComparer.Ordinal);
 }
 
 /// <summary>How System.Text.Json reads and writes plans; generated, so that no reflection is needed.</summary>

@@ -49,6 +49,22 @@ internal static class Words
     /// <summary>Seconds with one digit; two below a second.</summary>
     internal static string Seconds(double s) => s.ToString(s < 1 ? "0.00" : "0.0", CultureInfo.InvariantCulture);
 
+    /// <summary>A size in the largest binary unit that fits: <c>512 B</c>, <c>1.5 MiB</c>.</summary>
+    internal static string Bytes(long bytes) =>
+        bytes switch
+        {
+            < 1 << 10 => $"{bytes} B",
+            < 1 << 20 => FormattableString.Invariant($"{bytes / 1024.0:0.#} KiB"),
+            < 1 << 30 => FormattableString.Invariant($"{bytes / 1048576.0:0.#} MiB"),
+            _ => FormattableString.Invariant($"{bytes / 1073741824.0:0.#} GiB"),
+        };
+
+    /// <summary>A duration as a deployment writes it, exactly: <c>250ms</c>, <c>2s</c>.</summary>
+    internal static string Duration(long microseconds) =>
+        microseconds % 1_000_000 == 0 ? $"{microseconds / 1_000_000}s"
+        : microseconds % 1_000 == 0 ? $"{microseconds / 1_000}ms"
+        : $"{microseconds}us";
+
     /// <summary>The beginning of a text that may be of any length.</summary>
     internal static string Short(string text) => text.Length <= 60 ? text : $"{text.AsSpan(0, 57)}...";
 

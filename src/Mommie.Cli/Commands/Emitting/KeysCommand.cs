@@ -1,8 +1,6 @@
 using System.CommandLine;
-using Mommie.Api;
 using Mommie.Cli.Options;
 using Mommie.Cli.Rendering;
-using Mommie.Cluster;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Tooling.Input;
 
@@ -17,50 +15,53 @@ internal static class KeysCommand
         var program = Arguments.Program();
         var output = Arguments.Output();
         var options = new PlanArguments();
+        var limits = new LimitArguments();
+        var update = new Option<bool>("--update")
+        {
+            Description = "Change timeouts, batching, addresses and limits in DIR, keeping its keys and data",
+        };
         var command = new Command("keys", "Prove a deployment and generate each principal's plan and keys")
         {
             program,
             output,
+            update,
+            limits.Option,
         };
         options.AddTo(command);
         command.SetAction(parse =>
             session.Run(
                 parse,
                 renderer =>
-                    Write(
-                        session,
-                        renderer,
+                {
+                    var request = new KeysRequest(
                         session.Files.Read(parse.GetRequiredValue(program)),
                         session.Files.Read(parse.GetRequiredValue(options.Deployment)),
                         options.Read(parse),
+                        limits.Read(parse),
                         parse.GetRequiredValue(output)
-                    )
+                    );
+                    var keepsAddresses = parse.GetResult(options.Addresses) is not { Implicit: false };
+                    return parse.GetValue(update)
+                        ? KeysUpdate.Run(session, renderer, request, keepsAddresses)
+                        : Write(session, renderer, request);
+                }
             )
         );
         return command;
     }
 
-    private static ExitCode Write(
-        Session session,
-        IRenderer renderer,
-        SourceText program,
-        SourceText deployment,
-        PreparationOptions options,
-        string directory
-    )
+    private static ExitCode Write(Session session, IRenderer renderer, KeysRequest request)
     {
+        var directory = request.Directory;
         if (KeyDirectories.Problem(directory) is { } problem)
             throw Refused(directory, problem);
         Files.ExpectWritableDirectory(
             Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory)))
         );
-        Prepared prepared;
-        using (var progress = new ProgressLine(session.Terminal))
-            prepared = Preparation.Prepare(program, deployment, options, progress, session.Terminal.Interrupted);
-
+        var prepared = request.Prepare(session);
         if (prepared.Plan is { } plan)
         {
-            if (KeyDirectories.Create(plan, directory) is { } refusal)
+            if (KeyDirectories.Create(plan with { Limits = request.LimitsOver(null) }, directory) is { } refusal)
                 throw Refused(directory, refusal);
             foreach (var principal in plan.Principals)
                 renderer.Line(
@@ -73,5 +74,10 @@ internal static class KeysCommand
     }
 
     private static InputException Refused(string directory, string why) =>
-        new("MOM8004", directory, why, "Name a directory that is not there yet, or remove it.");
+        new(
+            "MOM8004",
+            directory,
+            why,
+            "Name a directory that is not there yet, or pass --update to keep its keys and data."
+        );
 }

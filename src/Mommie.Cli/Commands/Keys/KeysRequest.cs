@@ -1,0 +1,42 @@
+using Mommie.Api;
+using Mommie.Cli.Rendering;
+using Mommie.Cluster;
+
+namespace Mommie.Cli.Commands;
+
+/// <summary>The command line of <c>mommie keys</c>.</summary>
+/// <param name="Program">The program.</param>
+/// <param name="Deployment">The deployment.</param>
+/// <param name="Options">The deployment options.</param>
+/// <param name="Limits">The values of <c>--limit</c>; null removes an override.</param>
+/// <param name="Directory">The key directory.</param>
+internal sealed record KeysRequest(
+    SourceText Program,
+    SourceText Deployment,
+    PreparationOptions Options,
+    IReadOnlyDictionary<string, long?> Limits,
+    string Directory
+)
+{
+    /// <summary>Proves the deployment and resolves it to a plan.</summary>
+    internal Prepared Prepare(Session session)
+    {
+        using var progress = new ProgressLine(session.Terminal);
+        return Preparation.Prepare(Program, Deployment, Options, progress, session.Terminal.Interrupted);
+    }
+
+    /// <summary>Applies <see cref="Limits"/> to those of a plan; null if none is left.</summary>
+    internal Dictionary<string, long>? LimitsOver(IReadOnlyDictionary<string, long>? current)
+    {
+        var limits = current?.ToDictionary() ?? [];
+        foreach (var (name, value) in Limits)
+        {
+            if (value is null)
+                limits.Remove(name);
+            else
+                limits[name] = value.Value;
+        }
+
+        return limits.Count > 0 ? limits : null;
+    }
+}

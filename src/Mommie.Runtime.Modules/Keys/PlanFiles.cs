@@ -1,0 +1,47 @@
+using System.Diagnostics.CodeAnalysis;
+using Mommie.Runtime.Modules.Plans;
+
+namespace Mommie.Runtime.Modules.Keys;
+
+/// <summary>The <c>plan.json</c> in each node's directory.</summary>
+internal static class PlanFiles
+{
+    /// <summary>The node directories at a path: the path itself, or else its subdirectories that hold a plan.</summary>
+    /// <exception cref="IOException">The path cannot be listed.</exception>
+    /// <exception cref="UnauthorizedAccessException">The user may not list it.</exception>
+    public static IReadOnlyList<string> DirectoriesAt(string path) =>
+        HasPlan(path) ? [path] : [.. Directory.GetDirectories(path).Where(HasPlan).Order(StringComparer.Ordinal)];
+
+    /// <summary>Reads a plan, and refuses one that was edited by hand. Throws what <see cref="File.ReadAllBytes"/> throws.</summary>
+    public static bool TryRead(string file, [NotNullWhen(true)] out Plan? plan, [NotNullWhen(false)] out string? error)
+    {
+        if (!PlanText.TryRead(File.ReadAllBytes(file), out plan, out error))
+        {
+            error = $"{file} is no plan: {error}";
+            return false;
+        }
+
+        if (!PlanRevisions.IsIntact(plan))
+        {
+            plan = null;
+            error =
+                $"{file} was changed after its keys were made: other principals do not run by it. "
+                + "Undo the edit, and use `mommie keys --update`";
+        }
+
+        return plan is not null;
+    }
+
+    // Not File.Exists, which takes a directory of another user for one without a plan.
+    private static bool HasPlan(string directory)
+    {
+        try
+        {
+            return !File.GetAttributes(Path.Combine(directory, KeyFiles.Plan)).HasFlag(FileAttributes.Directory);
+        }
+        catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return false;
+        }
+    }
+}
