@@ -43,6 +43,7 @@ async function main() {
     },
   });
   const reserved = keywords();
+  const contextual = new Set(['DEPTH', 'FREE', 'EVERY', 'CONCAT', 'SLICE', 'GET']);
   let words = 0;
 
   async function colour(scope, ending) {
@@ -65,7 +66,7 @@ async function main() {
             if (/comment|string|section/.test(scopes)) continue;
             if (reserved.has(text)) assert(/keyword|support|constant\.language/.test(scopes), where);
             else if (ending === '.mommie' && /^[A-Za-z_][A-Za-z0-9_']*$/.test(text) && text !== '_')
-              assert(/entity|variable|support\.type/.test(scopes) || text === 'DEPTH' || text === 'FREE', where);
+              assert(/entity|variable|support\.type/.test(scopes) || contextual.has(text), where);
             words++;
           }
         });

@@ -57,6 +57,9 @@ let private expressions =
         "MAX"
         "LEN"
         "APPEND"
+        "CONCAT"
+        "SLICE"
+        "GET"
         "DOMAIN"
         "SOME"
         "VALUE"
@@ -78,7 +81,7 @@ let private keywordsOf (label: string) : string list =
     | "a member" -> members
     | "a statement" -> [ "IF"; "FOREACH"; "PUBLISH"; "EMIT"; "ASSERT"; "RETIRE" ]
     | "a clause"
-    | "a clause or a body" -> [ "ANDWHEN"; "FOR"; "WHERE"; "UNLESS"; "AFTER"; "BODY" ]
+    | "a clause or a body" -> [ "ANDWHEN"; "FOR"; "WHERE"; "UNLESS"; "AFTER"; "EVERY"; "BODY" ]
     | "a model item" -> [ "FAULTY"; "INPUT"; "SEQ"; "INT"; "EXTERN"; "BOUND"; "CHECK"; "LIES"; "DEPTH" ]
     | "a type" -> [ "PRINCIPAL"; "SET"; "SEQ"; "OPTION"; "MAP" ]
     | "an expression" -> expressions

@@ -115,7 +115,7 @@ type DeploymentDraft(source: SourceText, program: ProgramDraft | null) =
                     Some { r with References.At = at }
                 | _ -> None)
 
-        Colours.words (Texts.lengths source.Text) words draft.Value.Remarks references
+        Colours.words source.Text words draft.Value.Remarks references
 
     /// What the name at a place stands for; null where no name is.
     member _.Hover(line: int, column: int) : Hover | null =

@@ -91,7 +91,7 @@ type ProgramDraft(source: SourceText) =
 
     /// Every word with a colour.
     member _.Colours: IReadOnlyList<ColouredWord> =
-        Colours.words (Texts.lengths source.Text) draft.Value.Words draft.Value.Remarks references.Value
+        Colours.words source.Text draft.Value.Words draft.Value.Remarks references.Value
 
     /// What the name at a place stands for; null where no name is.
     member _.Hover(line: int, column: int) : Hover | null =

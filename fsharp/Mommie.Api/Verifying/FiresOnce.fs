@@ -114,6 +114,24 @@ let private naming (text: string) (program: Program) (t: Transition) (cause: Res
         | _ -> None
     | Result.SpentCause.State -> None
 
+/// Replaces the transition's AFTER, if it has one.
+let private repeating (source: SourceText) (t: Transition) : Edit option =
+    let start = offset source.Text t.Span.StartLine t.Span.StartColumn
+    let finish = offset source.Text t.Span.EndLine t.Span.EndColumn
+
+    (Syntax.Drafts.program source.Path source.Text).Words
+    |> Array.tryFind (fun w ->
+        start <= w.Start
+        && w.End <= finish
+        && source.Text[w.Start .. w.End - 1] = "AFTER")
+    |> Option.map (fun w ->
+        {
+            Title = "Let it fire periodically: write EVERY for AFTER"
+            From = w.Start
+            To = w.End
+            Text = "EVERY"
+        })
+
 /// Adds a FOR clause; for a counter also its increment and declaration.
 let private picking (text: string) (t: Transition) (by: OneShots.Discriminator) : Edit option =
     let start = offset text t.Span.StartLine t.Span.StartColumn
@@ -225,7 +243,8 @@ let warnings
         let picks = OneShots.discriminators node t |> List.choose (picking source.Text t)
 
         match
-            Option.toList (naming source.Text program t s.Cause) @ picks
+            List.choose id [ naming source.Text program t s.Cause; repeating source t ]
+            @ picks
             |> List.tryFind (helps source shownBy s)
         with
         | Some e ->

@@ -125,7 +125,7 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
 
         machine.Successors(
             state,
-            MoveVisit(fun move _ _ ->
+            MoveVisit(fun move successor _ ->
                 match move.Does with
                 | ValueSome d when d.Kind = StepKind.Transition || d.Kind = StepKind.Call ->
                     let known = System.Array.FindIndex(graph.Duties, fun other -> other.Equals d)
@@ -145,6 +145,7 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
                                     sprintf "the input %s is not FAIR: nobody has to call it" input
                                 | _, Some delay when not (List.contains delay.Duration live.Property.Fair) ->
                                     sprintf "the duration %s is not FAIR" delay.Duration
+                                | _ when fingerprint successor = fingerprint state -> "firing it changes nothing"
                                 | _ ->
                                     "it needs statements that nobody has to deliver: a liar's, a crashed node's, one only audited, or one whose UNTIL holds"
 

@@ -1,7 +1,7 @@
 /// Random walks through the machine for a temporal property.
 ///
-/// A walk takes any steps first, and then those alone that are owed, until nothing is: a fair run may end there. Where it does, within BOUND, the formula is
-/// evaluated of the states, the last of which is repeated for ever. What is chosen follows from a seed and the number of the walk.
+/// A walk takes any steps first, and then those alone that are owed, until nothing is or they have gone round a fair cycle. If that happens within BOUND, the
+/// formula is evaluated of the states, with the last one or the cycle repeated for ever. What is chosen follows from a seed and the number of the walk.
 module internal Mommie.Checking.Liveness.Walks
 
 open System.Collections.Generic
@@ -22,10 +22,11 @@ let private mostStarts = 4096
 /// So many owed steps are taken at most.
 let private patience = 1_000
 
-/// Whether the formula is true of the run through the states that ends in the last one.
-let private isTrueOf (conditions: Condition[]) (states: List<State>) (formula: Formula) : bool =
-    let backwards join unit (truths: bool[]) =
-        Array.scanBack join truths unit |> Array.truncate truths.Length
+/// Whether the formula is true of the run through the states that repeats those from the index `cycle` on.
+let private isTrueOf (conditions: Condition[]) (states: List<State>) (cycle: int) (formula: Formula) : bool =
+    let backwards join (truths: bool[]) =
+        Array.scanBack join truths (Array.reduce join truths[cycle..])
+        |> Array.truncate truths.Length
 
     // At each state.
     let rec along formula : bool[] =
@@ -34,8 +35,8 @@ let private isTrueOf (conditions: Condition[]) (states: List<State>) (formula: F
         | Atom(i, wanted) -> Array.init states.Count (fun k -> conditions[i] states[k] = wanted)
         | And(a, b) -> Array.map2 (&&) (along a) (along b)
         | Or(a, b) -> Array.map2 (||) (along a) (along b)
-        | Always a -> along a |> backwards (&&) true
-        | Eventually a -> along a |> backwards (||) false
+        | Always a -> along a |> backwards (&&)
+        | Eventually a -> along a |> backwards (||)
 
     (along formula)[0]
 
@@ -70,19 +71,19 @@ type Walker(started: Started, placements: (Value * Value) list) =
     let mutable steps = 0L
 
     // A step of those wanted, to another state within BOUND: first a move is chosen, each alike, then one of its successors.
-    let step (dice: Dice) (state: State) (wanted: Move -> bool) : State option =
+    let step (dice: Dice) (state: State) (wanted: Move -> bool) : (Move * State) option =
         steps <- steps + 1L
-        let moves = Dictionary<StepId, List<State>>()
-        let order = List<List<State>>()
+        let moves = Dictionary<StepId, List<Move * State>>()
+        let order = List<List<Move * State>>()
 
         machine.Successors(
             state,
             MoveVisit(fun move next failure ->
                 if failure.IsNone && wanted move then
                     match moves.TryGetValue move.Id with
-                    | true, others -> others.Add(Array.copy next)
+                    | true, others -> others.Add((move, Array.copy next))
                     | _ ->
-                        let others = List<State>([ Array.copy next ])
+                        let others = List<Move * State>([ move, Array.copy next ])
                         moves[move.Id] <- others
                         order.Add others)
         )
@@ -93,10 +94,10 @@ type Walker(started: Started, placements: (Value * Value) list) =
         while chosen.IsNone && order.Count > 0 do
             let move = dice.Below order.Count
             let which = dice.Below order[move].Count
-            let next = order[move].[which]
+            let taken, next = order[move].[which]
 
             if isWithin next && fingerprint next <> here then
-                chosen <- Some next
+                chosen <- Some(taken, next)
             else
                 order[move].RemoveAt which
 
@@ -105,10 +106,48 @@ type Walker(started: Started, placements: (Value * Value) list) =
 
         chosen
 
+    // Adds owed steps to a run until it is fair: the index from which its states are repeated. None if that is not reached.
+    let complete (dice: Dice) (states: List<State>) : int option =
+        let first = states.Count - 1
+        let firstVisit = Dictionary<uint64, int>()
+        // For each step from `first` on: what was owed before it and is not what it did.
+        let left = List<HashSet<Duty>>()
+
+        let rec go () : int option =
+            let at = states.Count - 1
+            let owed = HashSet<Duty>()
+            machine.Owed(states[at], (fun d -> owed.Add d |> ignore))
+            firstVisit.TryAdd(fingerprint states[at], at) |> ignore
+            let since = firstVisit[fingerprint states[at]]
+
+            let isNeglected (d: Duty) : bool =
+                left |> Seq.skip (since - first) |> Seq.forall (fun duties -> duties.Contains d)
+
+            let isOwed (move: Move) : bool =
+                not move.Untimely && ValueOption.exists owed.Contains move.Does
+
+            if not (Seq.exists isNeglected owed) then
+                Some since
+            else
+                match
+                    (if at - first < patience then
+                         step dice states[at] isOwed
+                     else
+                         None)
+                with
+                | Some(move, next) ->
+                    owed.Remove move.Does.Value |> ignore
+                    left.Add owed
+                    states.Add next
+                    go ()
+                | None -> None
+
+        go ()
+
     /// The steps that were taken or looked for.
     member _.Steps = steps
 
-    /// A walk of so many free steps at most: its states, where it may end in the last one and violates the property.
+    /// A walk of so many free steps at most: its states, if it is fair and violates the property.
     member _.Walk(dice: Dice, depth: int) : State list option =
         if starts.Length = 0 then
             None
@@ -121,41 +160,13 @@ type Walker(started: Started, placements: (Value * Value) list) =
 
             while going && states.Count <= free do
                 match step dice (last ()) (fun _ -> true) with
-                | Some next -> states.Add next
+                | Some(_, next) -> states.Add next
                 | None -> going <- false
 
-            let owed = HashSet<Duty>()
-
-            let owe () =
-                owed.Clear()
-                machine.Owed(last (), (fun d -> owed.Add d |> ignore))
-                owed.Count > 0
-
-            let most = states.Count + patience
-            going <- true
-
-            while going && owe () do
-                let isOwed (move: Move) =
-                    match move.Does with
-                    | ValueSome d -> not move.Untimely && owed.Contains d
-                    | ValueNone -> false
-
-                match
-                    (if states.Count < most then
-                         step dice (last ()) isOwed
-                     else
-                         None)
-                with
-                | Some next -> states.Add next
-                | None -> going <- false
-
-            if
-                going
-                && cases |> List.exists (fun case -> isTrueOf conditions states case.Formula)
-            then
-                Some(List.ofSeq states)
-            else
-                None
+            complete dice states
+            |> Option.filter (fun cycle ->
+                cases |> List.exists (fun case -> isTrueOf conditions states cycle case.Formula))
+            |> Option.map (fun _ -> List.ofSeq states)
 
 /// Takes so many walks, each with so many free steps at most, or until so many steps are taken: the states of the first that violates the property.
 let find

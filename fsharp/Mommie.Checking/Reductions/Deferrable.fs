@@ -35,9 +35,10 @@ let private externs (program: Program) (body: Statement list) =
         | _ -> None)
     |> List.ofSeq
 
-/// A history that is restored may have less in it, and a statement retired is an error for later firings.
+/// A history that is restored may have less in it, and a statement retired is an error for later firings. A periodic transition may have no last firing.
 let private grows (program: Program) (t: Transition) =
     t.On.IsNone
+    && not (isPeriodic t)
     && externs program t.Body |> List.forall (fun e -> e.Kind = ExternKind.Stateful)
     && not (
         Walk.statements t.Body

@@ -70,13 +70,13 @@ let private classes (world: World) : Value list list =
             | _ -> None)
         |> Set.ofList
 
-    // FOREACH tries some orders, to see whether they matter: where there are many, not all.
+    // FOREACH over a set tries some orders, to see whether they matter: where there are many, not all.
     let visited =
         world.Program.Nodes
         |> List.collect Walk.nodeStatements
         |> List.choose (fun s ->
             match s.Node with
-            | ForEach(_, source, _) -> Some source.Type
+            | ForEach(_, source, _) when source.Type.IsTSet -> Some source.Type
             | _ -> None)
         |> List.collect (inside world Set.empty)
 

@@ -213,6 +213,7 @@ and StatementNode =
     /// `m[k] <- e;`
     | AssignAt of variable: string * key: Expr * Expr
     | If of Expr * Statement list * Statement list
+    /// over a SET in any order, over a SEQ from its first element to its last
     | ForEach of Binder * Expr * Statement list
     | PublishStatement of Publish
     | Emit of output: string * Expr list
@@ -221,7 +222,12 @@ and StatementNode =
 
 /// `d` or `d * e`
 type Delay =
-    { Duration: string; Times: Expr option }
+    {
+        Duration: string
+        Times: Expr option
+        /// `EVERY d`: an instance may fire again, each time after a new delay
+        IsPeriodic: bool
+    }
 
 /// A transition. An instance is its values of `instanceBinders`.
 type Transition =
@@ -242,6 +248,10 @@ type Transition =
         Doc: string list
         Span: Span
     }
+
+/// Whether an instance may fire more than once. An ON transition consumes its call, even under EVERY.
+let isPeriodic (t: Transition) : bool =
+    t.On.IsNone && t.Delay |> Option.exists _.IsPeriodic
 
 /// The names that make an instance of a transition: the call's arguments, record binders, issuers bound by `c C == 1`, FOR names.
 let instanceBinders (t: Transition) : Binder list =

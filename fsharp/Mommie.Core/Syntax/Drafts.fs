@@ -120,6 +120,10 @@ let deployment (file: string) (text: string) : Draft<Deployment> =
 /// The reserved words.
 let keywords: string[] = Tokens.keywords
 
+/// Words of a program that are not reserved: they are keywords wherever they do not name something.
+let contextualWords: Set<string> =
+    Spelling.contextualBuiltins.Keys |> Set.ofSeq |> Set.add "EVERY"
+
 /// Whether a text could be a name of a program.
 let isName (text: string) =
     text <> ""

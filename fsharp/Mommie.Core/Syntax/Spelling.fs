@@ -67,3 +67,12 @@ let builtinName (b: Builtin) : string =
     | Builtin.Order -> "ORDER"
     | Builtin.Honest -> "HONEST"
     | Builtin.Correct -> "CORRECT"
+    | Builtin.Concat -> "CONCAT"
+    | Builtin.Slice -> "SLICE"
+    | Builtin.Get -> "GET"
+
+/// The built-in functions whose names a program may also declare.
+let contextualBuiltins: Map<string, Builtin> =
+    [ Builtin.Concat; Builtin.Slice; Builtin.Get ]
+    |> List.map (fun b -> builtinName b, b)
+    |> Map.ofList

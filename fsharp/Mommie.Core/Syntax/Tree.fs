@@ -83,7 +83,7 @@ type Quantifier =
     | Forall
     | Exists
 
-/// Built-in functions that are keywords: `COUNT(S)`, ...
+/// Built-in functions: `COUNT(S)`, ...
 [<RequireQualifiedAccess>]
 type Builtin =
     | Count
@@ -97,6 +97,10 @@ type Builtin =
     | Order
     | Honest
     | Correct
+    // These are not reserved words: the parser reads a call, which the type checker resolves.
+    | Concat
+    | Slice
+    | Get
 
 /// How "no auditor" was spelled: `NOONE`, or the paper's other spelling `NONE`, which earns a style warning.
 [<RequireQualifiedAccess>]
@@ -321,6 +325,8 @@ type Timing =
     | Unless of Pattern * Delay
     /// `AFTER d`
     | After of Delay
+    /// `EVERY d`
+    | Every of Delay
 
 /// `FOR T x IN e`
 type Pick =

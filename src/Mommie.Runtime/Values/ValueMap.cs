@@ -67,6 +67,13 @@ public sealed class ValueMap<TKey, TValue>
     /// <returns>Whether it is in the map.</returns>
     public bool ContainsKey(TKey key) => Find(key).IsSome;
 
+    /// <summary><c>GET(m, k, default)</c>.</summary>
+    /// <param name="key">The key.</param>
+    /// <param name="defaultValue">The result if the key is not in the map.</param>
+    /// <returns>The key's value, or the default.</returns>
+    public TValue GetValueOrDefault(TKey key, TValue defaultValue) =>
+        Find(key) is { IsSome: true } found ? found.Value : defaultValue;
+
     /// <summary>The map after <c>m[k] &lt;- v</c>.</summary>
     /// <param name="key">The key, new or not.</param>
     /// <param name="value">Its new value.</param>

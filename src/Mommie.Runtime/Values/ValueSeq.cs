@@ -160,6 +160,44 @@ public static class ValueSeq
     public static ValueSeq<T> Create<T>(ReadOnlySpan<T> items)
         where T : notnull => ValueSeq<T>.From(items.ToArray());
 
+    /// <summary><c>CONCAT(s, t)</c>. Extending the latest version of a sequence takes amortised time in the added items.</summary>
+    /// <typeparam name="T">The type of the items.</typeparam>
+    /// <param name="first">The items that come first.</param>
+    /// <param name="second">The items that follow.</param>
+    /// <returns>The joined sequence.</returns>
+    public static ValueSeq<T> Concat<T>(ValueSeq<T> first, ValueSeq<T> second)
+        where T : notnull
+    {
+        ArgumentNullException.ThrowIfNull(first);
+        ArgumentNullException.ThrowIfNull(second);
+        if (first.Count <= second.Count)
+        {
+            return first.Count == 0 ? second : ValueSeq<T>.Owning([.. first.Items, .. second.Items]);
+        }
+
+        foreach (var item in second.Items)
+        {
+            first = first.Append(item);
+        }
+
+        return first;
+    }
+
+    /// <summary><c>SLICE(s, from, to)</c>. The result is a copy, so it keeps no dropped item alive.</summary>
+    /// <typeparam name="T">The type of the items.</typeparam>
+    /// <param name="items">The sequence.</param>
+    /// <param name="from">The first index, which may be outside the sequence.</param>
+    /// <param name="to">The index after the last, which may be outside the sequence.</param>
+    /// <returns>The items at the indices that exist.</returns>
+    public static ValueSeq<T> Slice<T>(ValueSeq<T> items, long from, long to)
+        where T : notnull
+    {
+        ArgumentNullException.ThrowIfNull(items);
+        var start = (int)Math.Clamp(from, 0, items.Count);
+        var end = (int)Math.Clamp(to, start, items.Count);
+        return end - start == items.Count ? items : ValueSeq<T>.Owning(items.Items[start..end].ToArray());
+    }
+
     /// <summary>The sequence of the values of a collection, in the order in which it gives them.</summary>
     /// <typeparam name="T">The type of the items.</typeparam>
     /// <param name="items">The items in order.</param>

@@ -19,7 +19,7 @@ public sealed class GrammarTests
             .Take(words.Count - 2)
             .SelectMany(p => Regex.Matches((string)p!["match"]!, "(?<=[:|])[A-Z]+(?=[|)])").Select(m => m.Value))
             .Order(StringComparer.Ordinal);
-        Assert.Equal(Drafts.keywords.Order(StringComparer.Ordinal), coloured);
+        Assert.Equal(Drafts.keywords.Concat(Drafts.contextualWords).Order(StringComparer.Ordinal), coloured);
     }
 
     /// <summary>Colours all of specs/ as an editor does, with the packages of the extension: wants node and npm.</summary>

@@ -36,13 +36,9 @@ let private ofWord kind : WordColour option =
     | WordKind.Name
     | WordKind.Sign -> None
 
-/// Every coloured word in the order of the text; `lengths` are those of the text's lines.
-let words
-    (lengths: int -> int)
-    (words: Word[])
-    (remarks: Remark[])
-    (references: References.Reference[])
-    : ColouredWord[] =
+/// Every coloured word in the order of the text.
+let words (text: string) (words: Word[]) (remarks: Remark[]) (references: References.Reference[]) : ColouredWord[] =
+    let lengths = Texts.lengths text
     let meanings = Dictionary<struct (int * int), struct (WordColour * bool)>()
 
     for r in references do
@@ -77,6 +73,15 @@ let words
                         Length = w.End - w.Start
                         Colour = colour
                         Introduces = introduces
+                    }
+            | _ when contextualWords.Contains text[w.Start .. w.End - 1] ->
+                all.Add
+                    {
+                        Line = w.Line
+                        Column = w.Column
+                        Length = w.End - w.Start
+                        Colour = WordColour.Keyword
+                        Introduces = false
                     }
             | _ -> ()
         | None -> ()

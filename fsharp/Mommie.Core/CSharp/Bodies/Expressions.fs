@@ -258,12 +258,21 @@ and private builtin env own (e: Expr) b (args: Expr list) =
     let integers name args =
         call (Word(cx.Runtime "Integers")) name args
 
+    let sequences (name: string) (args: CsExpr list) : CsExpr =
+        call (Word(cx.Runtime "ValueSeq")) name args
+
     match b, args with
     | Builtin.Count, [ s ]
     | Builtin.Len, [ s ] -> Member(sub s, "Size")
     | Builtin.Min, [ s ] -> integers "Min" [ sub s ]
     | Builtin.Max, [ s ] -> integers "Max" [ sub s ]
     | Builtin.Append, [ s; x ] -> call (translate env own s) "Append" [ translate env (elementOf own) x ]
+    | Builtin.Concat, [ s; t ] -> sequences "Concat" [ translate env own s; translate env own t ]
+    | Builtin.Slice, [ s; from; until ] ->
+        sequences "Slice" [ translate env own s; translate env TInt from; translate env TInt until ]
+    | Builtin.Get, [ { Type = TMap(keys, values) } as m; key; fallback ] ->
+        call (sub m) "GetValueOrDefault" [ translate env keys key; translate env values fallback ]
+        |> convert env e.Type own
     | Builtin.Domain, [ m ] -> Member(sub m, "Domain")
     | Builtin.Some, [ x ] ->
         let inside =

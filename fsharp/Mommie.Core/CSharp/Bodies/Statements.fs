@@ -169,15 +169,13 @@ let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement 
         match block body with
         | [] -> []
         | body ->
-            [
-                place
-                CsStatement.ForEach(
-                    cx.Type b.Type,
-                    cx.Local b.Name,
-                    call (Member(node, "Choices")) "InAnyOrder" [ value source ],
-                    body
-                )
-            ]
+            let items =
+                if source.Type.IsTSeq then
+                    value source
+                else
+                    call (Member(node, "Choices")) "InAnyOrder" [ value source ]
+
+            [ place; CsStatement.ForEach(cx.Type b.Type, cx.Local b.Name, items, body) ]
     | PublishStatement p when env.Runs ->
         [
             place

@@ -355,7 +355,7 @@ let private nodePlan
             {
                 Transition = t
                 Memory =
-                    if reductions.Contains Refraction || t.On.IsSome then
+                    if reductions.Contains Refraction || t.On.IsSome || isPeriodic t then
                         match Refraction.memory isDefined program node t with
                         // Firing again changes nothing, but it would be enabled for ever.
                         | Refraction.Memory.Idempotent when live -> Refraction.Memory.Kept

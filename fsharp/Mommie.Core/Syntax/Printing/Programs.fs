@@ -174,6 +174,7 @@ let private transition (t: Transition) : Doc =
             | Immediate -> ()
             | Unless(p, d) -> Concat [ Text "UNLESS "; pattern p; Text " WITHIN "; delay d ]
             | After d -> Concat [ Text "AFTER "; delay d ]
+            | Every d -> Concat [ Text "EVERY "; delay d ]
             match t.Body with
             | Some statements -> body statements
             | None -> ()

@@ -131,8 +131,8 @@ let entries: CatalogueEntry list =
             "transition may unintentionally fire only once"
             "Each transition instance fires once per node (refraction). Only names bound by the trigger distinguish \
              instances: arguments, records, single issuers and FOR variables. Static analysis or the search found a \
-             fired instance enabled again, with a different effect, by another record, issuer or state. If once is \
-             intended, guard the transition with a flag that its body sets and nothing clears."
+             fired instance enabled again, with a different effect, by another record, issuer or state. For a timer \
+             that repeats, write EVERY for AFTER. If once is intended, guard the transition with a flag that its body sets and nothing clears."
             "TRANSITION Take WHEN [_, ME, NOONE] Vote v @@{ count <- count + 1; @@}   (equal votes of two nodes count once)"
             "language.md, Transitions"
         entry

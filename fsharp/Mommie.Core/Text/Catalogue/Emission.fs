@@ -51,7 +51,7 @@ let entries: CatalogueEntry list =
             "MOM5104"
             "transition loops forever"
             "The transition waits for nothing, and each firing re-enables it by advancing a counter, which would \
-             starve the node. Add AFTER, WHEN, ON, or a WHERE that bounds the counter or FOR variable."
+             starve the node. Add EVERY, WHEN, ON, or a WHERE that bounds the counter or FOR variable."
             "TRANSITION Next FOR Int v IN { view } @@{ view <- v + 1; @@}"
             "commands.md, generate"
         entry

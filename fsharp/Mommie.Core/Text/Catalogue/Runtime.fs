@@ -116,8 +116,8 @@ let entries: CatalogueEntry list =
             "MOM6025"
             "unanswered calls in a fault-free simulation"
             "Every statement was delivered and no timer is armed, but a call produced no OUTPUT. Often an instance \
-             has already fired, or two calls publish equal statements. Add a counter to the statement, or to the \
-             trigger with FOR."
+             has already fired, or two calls publish equal statements. Write EVERY for AFTER, or add a counter to \
+             the statement, or to the trigger with FOR."
             "TRANSITION Flush WHERE batch != {} AFTER linger @@{ batch <- {}; @@}"
             "simulation.md, Warnings"
     ]

@@ -165,8 +165,8 @@ let private patterns =
             "PROGRAM P\nNODE T IN S { INIT @@{ PUBLISH [ME, R, NOONE] X() UNTIL [_, ME, _] X UNTIL [_, ME, _] X; @@} }"
             "MOM1044",
             "transition clause out of order",
-            "The order is ON or WHEN, ANDWHEN, FOR, WHERE, UNLESS .. WITHIN or AFTER, the body, BODY. Only ANDWHEN \
-             and FOR may repeat.",
+            "The order is ON or WHEN, ANDWHEN, FOR, WHERE, UNLESS .. WITHIN, AFTER or EVERY, the body, BODY. Only \
+             ANDWHEN and FOR may repeat.",
             "PROGRAM P\nNODE T IN S { WHEN [_, ME, _] X WHERE TRUE FOR Int i IN { 1 } }"
         ]
 

@@ -138,8 +138,8 @@ let private types =
             "PROGRAM P\nASSUME {1, 2}[0] == 1;"
             "MOM2109",
             "range is not a set",
-            "FORALL, EXISTS, CHOOSE, FOR, FOREACH and generators range over sets. Use DOMAIN for map keys or sequence \
-             indices, and `a .. b` for integers.",
+            "FORALL, EXISTS, CHOOSE, FOR and generators range over sets, and FOREACH also over sequences. Use DOMAIN \
+             for map keys or sequence indices, and `a .. b` for integers.",
             "PROGRAM P\nASSUME FORALL x IN 3 : x > 0;"
             "MOM2110",
             "field varies by issuer",

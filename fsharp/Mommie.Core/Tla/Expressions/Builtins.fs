@@ -72,6 +72,9 @@ let builtinCall (em: Emission) builtin (args: MExpr list) (translated: Expr list
     | Builtin.Max, _, [ a ] -> Apply(em.Demand("max", "Max"), [ a ])
     | Builtin.Len, _, [ a ] -> Apply("Len", [ a ])
     | Builtin.Append, _, [ a; b ] -> Apply("Append", [ a; b ])
+    | Builtin.Concat, _, [ a; b ] -> Infix("\\o", a, b)
+    | Builtin.Slice, _, _ -> Apply(em.Demand("slice", "Slice"), translated)
+    | Builtin.Get, _, _ -> Apply(em.Demand("get", "Get"), translated)
     | Builtin.Domain, [ { Type = TSeq _ } ], [ a ] -> Infix("..", Int 0L, Infix("-", Apply("Len", [ a ]), Int 1L))
     | Builtin.Domain, _, [ a ] -> Prefix("DOMAIN", a)
     | Builtin.Some, _, [ a ] -> Tuple [ a ]

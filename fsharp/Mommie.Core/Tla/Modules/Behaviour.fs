@@ -51,6 +51,8 @@ type private Lasting =
         Owed: Live.Step list
         /// for transitions with a duration named after EVENTUALLY TIMELY: the name of the transition, and it where it is in time
         Timely: (string * Definition) list
+        /// for periodic transitions with a FAIR duration: whether an instance can fire without effect
+        Idle: Definition list
     }
 
 let private lasting (e: Emission) all (n: Plan.NodePlan) (start: Definition list) (actions: Definition list) : Lasting =
@@ -61,22 +63,32 @@ let private lasting (e: Emission) all (n: Plan.NodePlan) (start: Definition list
             Steps = []
             Owed = []
             Timely = []
+            Idle = []
         }
     | Some live ->
         let steps = Live.ends e all n @ Live.arrivals e all n @ Live.calls e all n
 
+        let idle =
+            n.Transitions
+            |> List.map (fun t ->
+                match t.Transition.Delay with
+                | Some d when t.Memory.IsPeriodic && List.contains d.Duration live.Property.Fair ->
+                    Some(Actions.idle e n t)
+                | _ -> None)
+
         let fired =
-            List.map2
-                (fun (t: Plan.TransitionPlan) (action: Definition) ->
+            List.map3
+                (fun (t: Plan.TransitionPlan) (action: Definition) (idle: Definition option) ->
                     ({
                         Role = n.Node.Role
                         Definition = action
-                        Owed = Live.owed e n t
+                        Owed = Live.owed e n t idle
                         Once = false
                     }
                     : Live.Step))
                 n.Transitions
                 actions
+                idle
 
         {
             Node = n
@@ -89,6 +101,7 @@ let private lasting (e: Emission) all (n: Plan.NodePlan) (start: Definition list
                     | Some d -> List.contains d.Duration live.Property.Timely
                     | None -> false)
                 |> List.map (fun (t, action) -> action.Name, Actions.timely e all n t)
+            Idle = List.choose id idle
         }
 
 /// The definitions of one NODE.
@@ -122,6 +135,7 @@ let private nodeSection (n: NodeDefinitions) : Unit list =
         @ n.Start
         @ n.Actions
         @ List.map snd n.Lasting.Timely
+        @ n.Lasting.Idle
         @ (n.Lasting.Steps |> List.map _.Definition)
 
     Heading($"NODE {node.Role}" :: node.Doc) :: List.map Unit.Define definitions

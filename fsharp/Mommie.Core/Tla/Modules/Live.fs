@@ -1,7 +1,7 @@
 /// The machine of a temporal property in TLA+: the steps that the reduced machine does not have, and fairness.
 ///
-/// Weak fairness of docs/semantics.md asks of each instance that is owed for ever that it is done again and again. Firing an instance that is owed makes it owed no more, so
-/// that in a fair run no set of instances, not empty, is for ever exactly what a transition owes. This is what is said here, for each transition of each
+/// Weak fairness of docs/semantics.md asks of each instance that is owed for ever that it is done again and again. Firing an instance that is owed changes the state, so
+/// that in a fair run no set of instances, not empty, is for ever exactly what a transition owes while it takes no step. This is what is said here, for each transition of each
 /// node: it needs no list of all instances. It asks less than the definition, so that a property that TLC finds to hold holds of all fair runs; a run that TLC finds is held
 /// against the definition (`Tlc`).
 module Mommie.Core.Tla.Live
@@ -45,7 +45,8 @@ let private owedName (e: Emission) (step: string) =
     e.Names.Global("owed " + step, "Owed_" + step)
 
 /// What a node owes of a transition: the instances enabled with what is sure in place of what is held. None where nobody has to fire it.
-let owed (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) : Definition option =
+/// `idle`: of a periodic transition, the predicate of the instances that are not owed because they can fire without effect.
+let owed (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) (idle: Definition option) : Definition option =
     let t = plan.Transition
     let role = node.Node.Role
     let live = e.Plan.Live.Value
@@ -82,8 +83,12 @@ let owed (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) : Defin
             | Some(input, binders) -> waitingCall e role self input binders, [ callWaits e role self input ]
             | None -> [], []
 
+        let hasEffect =
+            Option.toList idle
+            |> List.map (fun d -> Guard(negate (Apply(d.Name, [ self; instance e t ]))))
+
         let instances =
-            setOfClauses (instance e t) (call @ clauses @ notFired e role self plan @ guards place t late)
+            setOfClauses (instance e t) (call @ clauses @ notFired e role self plan @ guards place t late @ hasEffect)
 
         let name = e.Names.Global(Key.transition role t.Name, t.Name)
 

@@ -40,19 +40,58 @@ let private heldWith (e: Emission) (node: Plan.NodePlan) (self: Expr) intake rec
     |> List.tryPick (fun (r, _, held) -> if r = record then Some held else None)
     |> Option.defaultValue (at (stateName e (knownName node.Node.Role record)) self)
 
-/// A transition as an action of `self`. `timely`: only where what is promised to the node and has not arrived would not have prevented it.
+/// Which definition of a transition is wanted.
+[<RequireQualifiedAccess>]
+type private Form =
+    | Plain
+    /// only where what is promised to the node and has not arrived would not have prevented it
+    | Timely
+    /// a state predicate: the given instance can fire without changing anything
+    | Idle
+
+/// The action as a predicate of the state in which it changes nothing.
+let private unprimed (action: Expr) : Expr =
+    action
+    |> rewrite (fun part ->
+        match part with
+        | Prime inner -> inner
+        | other -> other)
+
+/// The name and comments of a transition's definition.
+let private heading (e: Emission) (role: string) (t: Transition) (form: Form) : string * string list =
+    let plain = e.Names.Global(Key.transition role t.Name, t.Name)
+
+    match form with
+    | Form.Plain -> plain, t.Doc
+    | Form.Timely ->
+        e.Names.Global("timely " + role + "." + t.Name, "Timely_" + plain),
+        [
+            $"{plain}, where nothing that is promised and has not arrived would have prevented it."
+        ]
+    | Form.Idle ->
+        e.Names.Global("idle " + role + "." + t.Name, "Idle_" + plain),
+        [ $"Whether this instance of {plain} can fire without changing the state." ]
+
+/// A transition as an action of `self`.
 let private action
     (e: Emission)
     (allVariables: string list)
     (node: Plan.NodePlan)
     (plan: Plan.TransitionPlan)
-    (timely: bool)
+    (form: Form)
     : Definition =
     let t = plan.Transition
     let role = node.Node.Role
     e.Names.StartDefinition()
     let selfName = e.Names.Fresh "self"
     let self = Name selfName
+
+    let given =
+        if form = Form.Idle then
+            [ e.Names.Fresh "instance" ]
+        else
+            []
+
     let knownOf record = stateName e (knownName role record)
     let intake = intakes e node self plan.Intake
     let place = place e node self (heldWith e node self intake)
@@ -142,9 +181,10 @@ let private action
         @ (intake |> List.collect (fun (_, clauses, _) -> clauses))
         @ clauses
         @ notFired e role self plan
+        @ (given |> List.map (fun name -> Guard(equal (instance e t) (Name name))))
         @ (heldAfter |> List.map (fun (_, name, value) -> Define(name, value)))
         @ guards after t late
-        @ (if timely then guards inTime t late else [])
+        @ (if form = Form.Timely then guards inTime t late else [])
 
     let held =
         (intake |> List.map (fun (r, _, held) -> r, held))
@@ -166,30 +206,24 @@ let private action
     let guards =
         alive e node self true @ callGuard @ (early |> List.map (expr place >> asValue))
 
-    let plain = e.Names.Global(Key.transition role t.Name, t.Name)
+    let name, comments = heading e role t form
+    let whole = conj [ conj guards; compose all (free inner) inner ]
 
-    let name =
-        if timely then
-            e.Names.Global("timely " + role + "." + t.Name, "Timely_" + plain)
-        else
-            plain
-
-    { define name [ selfName ] (conj [ conj guards; compose all (free inner) inner ]) with
-        Comments =
-            (if timely then
-                 [
-                     $"{plain}, where nothing that is promised and has not arrived would have prevented it."
-                 ]
-             else
-                 t.Doc)
+    { define name (selfName :: given) (if form = Form.Idle then unprimed whole else whole) with
+        Comments = comments
         Source = Some $"{e.File}:{t.Span.StartLine}"
     }
 
 /// A transition as an action of `self`.
-let transition e allVariables node plan = action e allVariables node plan false
+let transition e allVariables node plan =
+    action e allVariables node plan Form.Plain
 
 /// A transition as an action of `self`, where what is promised to the node and has not arrived would not have prevented it.
-let timely e allVariables node plan = action e allVariables node plan true
+let timely e allVariables node plan =
+    action e allVariables node plan Form.Timely
+
+/// Whether an instance of a periodic transition can fire at `self` without changing the state.
+let idle (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) : Definition = action e [] node plan Form.Idle
 
 /// INIT of a node as an action of `self`.
 let initial (e: Emission) (allVariables: string list) (node: Plan.NodePlan) (body: Statement list) : Definition =

@@ -83,6 +83,7 @@ and private step (s: Statement) (r: Run) : Run =
                 Assigned = Map.add v whole s.Assigned
             })
     | StatementNode.If(c, a, b) -> branch c a b r
+    | ForEach(b, sequence, inner) when sequence.Type.IsTSeq -> Loops.inOrder run b sequence inner r
     | ForEach(b, set, inner) -> Loops.each run s.Span b set inner r
     | PublishStatement p ->
         let parts = [ p.Verifiers; p.Auditors; p.Record ]

@@ -1,4 +1,4 @@
-/// FOREACH as TLA+: a recursive function over the sets of members that are left.
+/// FOREACH as TLA+: a recursive function over the members of a set that are left, or over the prefixes of a sequence.
 module Mommie.Core.Tla.Loops
 
 open Mommie.Core.Syntax.Tree
@@ -71,6 +71,8 @@ let private orderFree (em: Emission) role (b: Binder) (body: Statement list) =
         | PublishStatement p -> List.forall clean [ p.Verifiers; p.Auditors; p.Record ]
         | Retire _ -> true)
 
+let private mayFail (item: Item) : bool = item.IsChecked || item.IsNeeded
+
 /// Items in order, as definitions around an expression. There is no choice among them.
 let private around (items: Item list) (body: Expr) =
     List.foldBack
@@ -91,6 +93,16 @@ let private around (items: Item list) (body: Expr) =
                 | None -> inner)
         items
         body
+
+/// The set of the values that an expression may have after the items, whatever they choose.
+let private outcomes (items: Item list) (result: Expr) : Expr =
+    (items, Set [ result ])
+    ||> List.foldBack (fun item inner ->
+        match item with
+        | Chosen(name, set) -> Prefix("UNION", Image(inner, [ bound name set ]))
+        | Defined _
+        | Checked _
+        | Needed _ -> around [ item ] inner)
 
 /// Runs `body` where `taken` holds and nothing otherwise.
 let private mergeIf (taken: Expr) (body: Run -> Run) (r: Run) : Run =
@@ -119,7 +131,50 @@ let private mergeIf (taken: Expr) (body: Run -> Run) (r: Run) : Run =
         Items = items @ r.Items
     }
 
-/// The effect of FOREACH. `run` runs the statements inside.
+/// The effect of FOREACH over a sequence: `each[i]` is the set of the states after `i` iterations, of which there are several if an
+/// EXTERN's result is chosen. A set also makes TLC evaluate every iteration, even one whose effect is overwritten.
+let inOrder (run: Statement list -> Run -> Run) (b: Binder) (source: MExpr) (inner: Statement list) (r: Run) : Run =
+    let names = r.Scope.Emission.Names
+    let r = settle [ source ] r
+    let elements = names.Fresh "elements"
+    let r = add (Defined(elements, expr r.Scope source)) r
+    let own = names.Local b.Name
+    let fold, count, before = names.Fresh "each", names.Fresh "i", names.Fresh "before"
+    let parts, _ = Carried.probe run inner r
+    let once = run inner (Carried.unpack parts (Name before) { r with Items = [] })
+    let items = Defined(own, At(Name elements, Name count)) :: List.rev once.Items
+    let previous = At(Name fold, Infix("-", Name count, Int 1L))
+    let length = Apply("Len", [ Name elements ])
+
+    let definition =
+        defineFunction
+            fold
+            [ bound count (Infix("..", Int 0L, length)) ]
+            (If(
+                equal (Name count) (Int 0L),
+                Set [ Carried.pack parts r ],
+                outcomes (Chosen(before, previous) :: items) (Carried.pack parts once)
+            ))
+
+    let all, whole = names.Fresh "outcomes", names.Fresh "folded"
+    let r = add (Defined(all, Let([ definition ], At(Name fold, length)))) r
+
+    let result =
+        if items |> List.exists _.IsChosen then
+            [ Chosen(whole, Name all) ]
+        else
+            [
+                if List.exists mayFail items || Evaluated.mayFail r.Scope.Emission.Program source then
+                    Checked(Infix("#", Name all, Set []))
+                Defined(whole, Choose(bound (names.Fresh "outcome") (Name all), Bool true))
+            ]
+
+    { r with
+        Items = List.rev result @ r.Items
+    }
+    |> Carried.unpack parts (Name whole)
+
+/// The effect of FOREACH over a set. `run` runs the statements inside.
 let each (run: Statement list -> Run -> Run) span (b: Binder) (source: MExpr) (inner: Statement list) (r: Run) : Run =
     let em = r.Scope.Emission
     let role = r.Scope.Role |> Option.defaultValue ""
@@ -154,86 +209,21 @@ let each (run: Statement list -> Run -> Run) span (b: Binder) (source: MExpr) (i
         let fold = em.Names.Fresh "each"
         let before = em.Names.Fresh "before"
 
-        // A first run finds out what the body changes; a second one makes it with those components in place.
-        let probe = run inner { r with Items = [] }
-
-        let variables =
-            probe.Scope.Assigned
-            |> Map.toList
-            |> List.filter (fun (v, e) -> Map.tryFind v r.Scope.Assigned <> Some e)
-            |> List.map fst
-
-        let published =
-            probe.Pool
-            |> Map.toList
-            |> List.filter (fun (key, e) -> Map.tryFind key r.Pool <> Some e)
-            |> List.map fst
-
-        let components =
-            (variables |> List.map (fun v -> Choice1Of2 v, legal v))
-            @ (published |> List.map (fun key -> Choice2Of2 key, stateName em key))
-
-        let componentExpr part (outer: Run) =
-            match part with
-            | Choice1Of2 v -> variable outer.Scope v
-            | Choice2Of2 key -> pool em outer key
-
-        let pack (values: (string * Expr) list) =
-            match values with
-            | [ _, one ] -> one
-            | many -> Record(many |> List.map (fun (n, e) -> field n, e))
-
-        let unpack (whole: Expr) name =
-            match components with
-            | [ _ ] -> whole
-            | _ -> Field(whole, field name)
-
-        let place (whole: Expr) (outer: Run) =
-            List.fold
-                (fun (r: Run) (part, name) ->
-                    let value = unpack whole name
-
-                    match part with
-                    | Choice1Of2 v ->
-                        r
-                        |> withScope (fun s ->
-                            { s with
-                                Assigned = Map.add v value s.Assigned
-                            })
-                    | Choice2Of2 key ->
-                        { r with
-                            Pool = Map.add key value r.Pool
-                        })
-                outer
-                components
+        let components, items = Carried.probe run inner r
+        let place = Carried.unpack components
 
         match components with
         | [] ->
-            let isChecked =
-                probe.Items
-                |> List.exists (fun i ->
-                    match i with
-                    | Checked _
-                    | Needed _ -> true
-                    | Defined _
-                    | Chosen _ -> false)
-
-            if not isChecked then
+            if not (List.exists mayFail items) then
                 r
             else
-                add (Checked(Forall([ bound own set ], around (List.rev probe.Items) (Bool true)))) r
+                add (Checked(Forall([ bound own set ], around (List.rev items) (Bool true)))) r
         | _ ->
             let members = em.Names.Fresh "members"
             let once = run inner (place (Name before) { r with Items = [] })
 
-            let after =
-                pack (components |> List.map (fun (part, name) -> name, componentExpr part once))
-
-            let result = around (List.rev once.Items) after
-
-            let initial =
-                pack (components |> List.map (fun (part, name) -> name, componentExpr part r))
-
+            let result = around (List.rev once.Items) (Carried.pack components once)
+            let initial = Carried.pack components r
             let without = Infix("\\", Name rest, Set [ Name own ])
             let domain = [ bound rest (Prefix("SUBSET", Name members)) ]
 

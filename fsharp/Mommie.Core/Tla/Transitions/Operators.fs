@@ -59,6 +59,15 @@ let values (e: Emission) (l: Letters) (words: string array) : Definition option 
     | "max" ->
         define name [ s ] (Choose(bound x (Name s), Forall([ bound y (Name s) ], Infix(">=", Name x, Name y))))
         |> commented []
+    | "slice" ->
+        let length = Apply("Len", [ Name s ])
+        let first = If(Infix("<", Name m, Int 0L), Int 1L, Infix("+", Name m, Int 1L))
+
+        define name [ s; m; n ] (Apply("SubSeq", [ Name s; first; If(Infix(">", Name n, length), length, Name n) ]))
+        |> commented [ "The elements of S with m <= index < n, counting from 0." ]
+    | "get" ->
+        define name [ m; x; y ] (At(Infix("@@", Name m, Infix(":>", Name x, Name y)), Name x))
+        |> commented [ "m[x], or y if x is no key of m. y is evaluated in both cases." ]
     | "the" ->
         define
             name

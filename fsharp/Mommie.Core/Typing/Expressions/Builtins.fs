@@ -12,6 +12,23 @@ open Mommie.Core.Typing.References
 module S = Mommie.Core.Syntax.Tree
 module M = Mommie.Core.Model.Tree
 
+let private arityOf (b: S.Builtin) : int =
+    match b with
+    | S.Builtin.Count
+    | S.Builtin.Min
+    | S.Builtin.Max
+    | S.Builtin.Len
+    | S.Builtin.Domain
+    | S.Builtin.Some
+    | S.Builtin.Value
+    | S.Builtin.Order
+    | S.Builtin.Honest
+    | S.Builtin.Correct -> 1
+    | S.Builtin.Append
+    | S.Builtin.Concat -> 2
+    | S.Builtin.Slice
+    | S.Builtin.Get -> 3
+
 /// Types `COUNT(S)` and its like.
 let builtin
     (ctx: Context)
@@ -25,19 +42,7 @@ let builtin
     let parents = ctx.Symbols.Parents
     let made t args = made span t (M.BuiltinCall(b, args))
 
-    let name, arity =
-        match b with
-        | S.Builtin.Count -> "COUNT", 1
-        | S.Builtin.Min -> "MIN", 1
-        | S.Builtin.Max -> "MAX", 1
-        | S.Builtin.Len -> "LEN", 1
-        | S.Builtin.Append -> "APPEND", 2
-        | S.Builtin.Domain -> "DOMAIN", 1
-        | S.Builtin.Some -> "SOME", 1
-        | S.Builtin.Value -> "VALUE", 1
-        | S.Builtin.Order -> "ORDER", 1
-        | S.Builtin.Honest -> "HONEST", 1
-        | S.Builtin.Correct -> "CORRECT", 1
+    let name, arity = Mommie.Core.Syntax.Spelling.builtinName b, arityOf b
 
     let unexpected (e: M.Expr) what mend =
         if not (isError e.Type) then
@@ -99,6 +104,36 @@ let builtin
                     mismatch ctx x.Span " for APPEND" t x.Type
                     wrong span
             | _ -> unexpected s "a SEQ" "APPEND(s, x) puts x behind the sequence s; S UNION { x } adds to a set."
+        | S.Builtin.Concat ->
+            let s, t = pair infer scope hint args[0] args[1]
+            let mend = "APPEND(s, x) adds one element to a sequence; UNION joins sets."
+
+            match s.Type, t.Type, join parents s.Type t.Type with
+            | TSeq _, TSeq _, Some both -> made both [ s; t ]
+            | TSeq _, TSeq _, None ->
+                mismatch ctx t.Span " for CONCAT" s.Type t.Type
+                wrong span
+            | TSeq _, _, _ -> unexpected t "a SEQ" mend
+            | _ -> unexpected s "a SEQ" mend
+        | S.Builtin.Slice ->
+            let s = infer scope hint args.Head
+
+            let bounds =
+                args.Tail |> List.map (expectAs ctx infer scope TInt " as an index for SLICE")
+
+            match s.Type with
+            | TSeq _ -> made s.Type (s :: bounds)
+            | _ -> unexpected s "a SEQ" "SLICE(s, from, to) is the part of the sequence s with from <= index < to."
+        | S.Builtin.Get ->
+            let m = infer scope None args.Head
+
+            match m.Type with
+            | TMap(k, v) ->
+                let key = expectAs ctx infer scope k " as the key" args[1]
+                made v [ m; key; expectAs ctx infer scope v " as the default of GET" args[2] ]
+            | _ ->
+                args.Tail |> List.iter (infer scope None >> ignore)
+                unexpected m "a MAP" "GET(m, k, default) is m[k] if the map m has the key k, and default otherwise."
         | S.Builtin.Domain ->
             let m = infer scope None args.Head
 

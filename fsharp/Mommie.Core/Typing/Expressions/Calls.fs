@@ -19,6 +19,9 @@ let private builtins =
         "MAX"
         "LEN"
         "APPEND"
+        "CONCAT"
+        "SLICE"
+        "GET"
         "DOMAIN"
         "SOME"
         "VALUE"
@@ -27,6 +30,13 @@ let private builtins =
         "CORRECT"
         "!"
     ]
+
+/// The built-in function that a call of the name means, unless the program declares something callable under that name.
+let contextualBuiltin (ctx: Context) (scope: Scope) (name: string) : S.Builtin option =
+    match scope.Node |> Option.bind (fun n -> n.Names.TryFind name), ctx.Symbols.Globals.TryFind name with
+    | Some(NodeFunctionName _, _), _
+    | _, Some((FunctionName _ | ExternName _ | RecordName _), _) -> None
+    | _ -> Mommie.Core.Syntax.Spelling.contextualBuiltins.TryFind name
 
 /// Calls of FUNCTIONs, EXTERNs and record constructors.
 let call (ctx: Context) (infer: Infer) (scope: Scope) span (name: S.Name) (args: S.Expr list) : M.Expr =

@@ -27,6 +27,15 @@ let rec needsContext (e: S.Expr) =
     | S.Binary((S.BinaryOp.Union | S.BinaryOp.Intersect), a, b) -> needsContext a && needsContext b
     | _ -> false
 
+/// Types two expressions that should have a common type, first the one that does not depend on its context.
+let pair (infer: Infer) (scope: Scope) (hint: Type option) (a: S.Expr) (b: S.Expr) : M.Expr * M.Expr =
+    if hint.IsNone && needsContext a && not (needsContext b) then
+        let b = infer scope None b
+        infer scope (Some b.Type) a, b
+    else
+        let a = infer scope hint a
+        a, infer scope (Some(Option.defaultValue a.Type hint)) b
+
 /// An expression that was reported.
 let wrong (span: Span) : M.Expr =
     {
@@ -92,13 +101,11 @@ let arguments
     else
         List.map2 (fun (x, t) a -> expectAs ctx infer scope t $" for '{x}' of {name.Text}" a) signature args
 
-/// Types the elements of a set that a binder ranges over, in the context `what` ("FORALL").
-let domain (ctx: Context) (infer: Infer) (scope: Scope) (what: string) (e: S.Expr) : M.Expr * Type =
-    let source = infer scope None e
-
-    match source.Type with
-    | TSet t -> source, t
-    | t when isError t -> source, errorType
+/// The type of the members of a set that a binder ranges over; `expected` names what it should be ("a set for FORALL").
+let private memberType (ctx: Context) (expected: string) (span: Span) (source: Type) : Type =
+    match source with
+    | TSet t -> t
+    | t when isError t -> errorType
     | t ->
         let mend =
             match t with
@@ -109,5 +116,18 @@ let domain (ctx: Context) (infer: Infer) (scope: Scope) (what: string) (e: S.Exp
             | TRole _ -> "Put it in braces: {...} is the set of it alone."
             | _ -> "Write an expression of type SET."
 
-        error ctx "MOM2109" e.Span $"expected a set for {what} to range over, found {show t}" mend
-        source, errorType
+        error ctx "MOM2109" span $"expected {expected} to range over, found {show t}" mend
+        errorType
+
+/// Types the elements of a set that a binder ranges over, in the context `what` ("FORALL").
+let domain (ctx: Context) (infer: Infer) (scope: Scope) (what: string) (e: S.Expr) : M.Expr * Type =
+    let source = infer scope None e
+    source, memberType ctx $"a set for {what}" e.Span source.Type
+
+/// Types the set or sequence of a FOREACH, and its elements.
+let loopDomain (ctx: Context) (infer: Infer) (scope: Scope) (e: S.Expr) : M.Expr * Type =
+    let source = infer scope None e
+
+    match source.Type with
+    | TSeq t -> source, t
+    | t -> source, memberType ctx "a set or a sequence for FOREACH" e.Span t

@@ -82,7 +82,10 @@ let rec infer (ctx: Context) (scope: Scope) (hint: Type option) (e: S.Expr) : M.
 
         wrong span
     | S.Identifier x -> identifier ctx scope hint span x
-    | S.Call(name, args) -> Calls.call ctx infer' inner span name args
+    | S.Call(name, args) ->
+        match Calls.contextualBuiltin ctx inner name.Text with
+        | Some b -> Builtins.builtin ctx infer' inner hint span b args
+        | None -> Calls.call ctx infer' inner span name args
     | S.BuiltinCall(b, args) -> Builtins.builtin ctx infer' inner hint span b args
     | S.Unary(S.UnaryOp.Not, a) ->
         let a = expectAs ctx infer' scope TBool " after '!'" a
@@ -110,7 +113,7 @@ let rec infer (ctx: Context) (scope: Scope) (hint: Type option) (e: S.Expr) : M.
         made body.Type (M.Let(b, value, body))
     | S.IfThenElse(c, a, b) ->
         let c = expectAs ctx infer' inner TBool " as the condition of IF" c
-        let a, b = pair ctx inner hint a b
+        let a, b = pair infer' inner hint a b
 
         match join parents a.Type b.Type with
         | Some t -> made t (M.IfThenElse(c, a, b))
@@ -275,15 +278,6 @@ and private elements ctx (scope: Scope) hint what (items: S.Expr list) : M.Expr 
     | Some h when not (isError t) && isSubtype parents t h -> typed, h
     | _ -> typed, t
 
-/// Two expressions of which one may need the other to tell its type.
-and private pair ctx (scope: Scope) hint (a: S.Expr) (b: S.Expr) : M.Expr * M.Expr =
-    if hint.IsNone && needsContext a && not (needsContext b) then
-        let b = infer ctx scope None b
-        infer ctx scope (Some b.Type) a, b
-    else
-        let a = infer ctx scope hint a
-        a, infer ctx scope (Some(Option.defaultValue a.Type hint)) b
-
 and private binary ctx (scope: Scope) hint span op a b : M.Expr =
     let parents = ctx.Symbols.Parents
     let inner = inOneState scope
@@ -341,7 +335,7 @@ and private binary ctx (scope: Scope) hint span op a b : M.Expr =
     | S.BinaryOp.And -> both scope TBool TBool " beside '&&'"
     | S.BinaryOp.Equal
     | S.BinaryOp.NotEqual ->
-        let a, b = pair ctx inner None a b
+        let a, b = pair infer' inner None a b
 
         if not (comparable parents a.Type b.Type) then
             incomparable a b
@@ -378,7 +372,7 @@ and private binary ctx (scope: Scope) hint span op a b : M.Expr =
 
         made TBool (node a b)
     | S.BinaryOp.SubsetEq ->
-        let a, b = pair ctx inner None a b
+        let a, b = pair infer' inner None a b
         let ta, tb = set a, set b
 
         if not (comparable parents ta tb) then
@@ -386,7 +380,7 @@ and private binary ctx (scope: Scope) hint span op a b : M.Expr =
 
         made TBool (node a b)
     | S.BinaryOp.Union ->
-        let a, b = pair ctx inner setHint a b
+        let a, b = pair infer' inner setHint a b
 
         match join parents (set a) (set b) with
         | Some t -> made (TSet t) (node a b)
@@ -394,7 +388,7 @@ and private binary ctx (scope: Scope) hint span op a b : M.Expr =
             error ctx "MOM2103" span $"{show a.Type} and {show b.Type} have no union" "Unite sets of one type."
             wrong span
     | S.BinaryOp.Intersect ->
-        let a, b = pair ctx inner setHint a b
+        let a, b = pair infer' inner setHint a b
         let ta, tb = set a, set b
 
         if not (comparable parents ta tb) then
@@ -407,7 +401,7 @@ and private binary ctx (scope: Scope) hint span op a b : M.Expr =
 
         made (TSet(if isSubtype parents tb ta then tb else ta)) (node a b)
     | S.BinaryOp.Minus ->
-        let a, b = pair ctx inner setHint a b
+        let a, b = pair infer' inner setHint a b
         let ta, tb = set a, set b
 
         if not (comparable parents ta tb) then

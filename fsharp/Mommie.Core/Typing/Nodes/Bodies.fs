@@ -250,7 +250,7 @@ and private statement (ctx: Context) (scope: Scope) (s: S.Statement) : Scope * M
         let condition = expectAs scope TBool " as the condition of IF" condition
         stay (M.If(condition, statements ctx scope yes, statements ctx scope (Option.defaultValue [] no)))
     | S.ForEach(name, source, body) ->
-        let source, t = domain ctx infer scope "FOREACH" source
+        let source, t = loopDomain ctx infer scope source
         let inner, b = bind ctx name "the name of FOREACH" t scope
         stay (M.ForEach(b, source, statements ctx inner body))
     | S.PublishStatement p -> stay (publish ctx scope s.Span p)

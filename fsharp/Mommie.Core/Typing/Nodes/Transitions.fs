@@ -42,6 +42,7 @@ let private delay (ctx: Context) (scope: Scope) (d: S.Delay) : M.Delay =
         Times =
             d.Times
             |> Option.map (expectAs ctx (Expressions.infer ctx) scope TInt " as the factor of a DURATION")
+        IsPeriodic = false
     }
 
 let private isQualifiedName (s: string) =
@@ -164,6 +165,12 @@ let transition (ctx: Context) (node: NodeSymbols) (name: string) (t: S.Transitio
         | S.Unless(p, d) ->
             Some(fst (Patterns.single ctx infer PatternNames.Place.Node scope p)), Some(delay ctx scope d)
         | S.After d -> None, Some(delay ctx scope d)
+        | S.Every d ->
+            None,
+            Some
+                { delay ctx scope d with
+                    IsPeriodic = true
+                }
 
     match t.BodyProgram with
     | Some program when not (isQualifiedName program) ->

@@ -22,6 +22,8 @@ type Memory =
     | Kept
     /// a call is consumed by firing: the transition is an ON
     | Call
+    /// EVERY: an instance may fire again
+    | Periodic
     /// rule (a); the sentence says why
     | Idempotent
     /// rule (b): the conjunct that stays false, as a sentence
@@ -383,6 +385,8 @@ let private falsifies (program: Program) (node: Node) (t: Transition) : string o
 let memory (isDefined: string -> bool) (program: Program) (node: Node) (t: Transition) : Memory =
     if t.On.IsSome then
         Memory.Call
+    elif isPeriodic t then
+        Memory.Periodic
     else
         match falsifies program node t with
         | Some why -> Memory.FalsifiesItself why

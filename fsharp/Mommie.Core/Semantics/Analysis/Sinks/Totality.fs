@@ -95,6 +95,9 @@ let rec total (e: Expr) =
             | Builtin.Count
             | Builtin.Len
             | Builtin.Append
+            | Builtin.Concat
+            | Builtin.Slice
+            | Builtin.Get
             | Builtin.Domain
             | Builtin.Some -> true
             | Builtin.Min

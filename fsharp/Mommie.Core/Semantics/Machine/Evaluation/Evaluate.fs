@@ -23,6 +23,8 @@ type Matcher = Context -> (unit -> bool) -> bool
 type Source =
     /// what is available to the local node
     | Available
+    /// what is available, and through the verifier slot `_` what the local node has published to others alone
+    | Retirable
     /// what the local node holds (`Context.Held`)
     | Held
     /// what honest issuers have published

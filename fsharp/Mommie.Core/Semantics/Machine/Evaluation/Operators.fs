@@ -22,6 +22,13 @@ let makeMap (span: Span, kvs: (Value * Value) seq) =
 
     m
 
+/// The elements of a sequence with `from <= index < until`.
+let private slice (s: Value) (from: int64) (until: int64) : Value =
+    let clamp (index: int64) : int =
+        int (Math.Clamp(index, 0L, int64 s.Items.Length))
+
+    ofSeq s.Items[clamp from .. clamp until - 1]
+
 /// A built-in function of compiled arguments.
 let builtin (span: Span) (b: Builtin) (args: Code[]) : Code =
     let a = args[0]
@@ -59,6 +66,19 @@ let builtin (span: Span) (b: Builtin) (args: Code[]) : Code =
     | Builtin.Append ->
         let item = args[1]
         fun ctx -> ofSeq (Array.append (a ctx).Items [| item ctx |])
+    | Builtin.Concat ->
+        let rest = args[1]
+        fun ctx -> ofSeq (Array.append (a ctx).Items (rest ctx).Items)
+    | Builtin.Slice ->
+        let from, until = args[1], args[2]
+        fun ctx -> slice (a ctx) (from ctx).Number (until ctx).Number
+    | Builtin.Get ->
+        let key, fallback = args[1], args[2]
+
+        fun ctx ->
+            let found = lookup (a ctx) (key ctx)
+            let otherwise = fallback ctx
+            if isAbsent found then otherwise else found
     | Builtin.Domain -> fun ctx -> domain (a ctx)
     | Builtin.Some -> fun ctx -> some (a ctx)
     | Builtin.Value ->

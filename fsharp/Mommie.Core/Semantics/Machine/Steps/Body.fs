@@ -40,6 +40,22 @@ let private otherOrders (items: Value[]) : Value[] list =
     else
         Array.rev items :: neighbours @ rotations
 
+/// What a RETIRE is matched against. No trigger can use a statement of which the node is only the issuer, so such statements matter only if
+/// they can fill a quorum or make the pattern undefined. They are read only then, since that makes the step depend on the whole pool.
+let private retirable (node: Node) (p: Pattern) : Source =
+    let publishes (s: Statement) : bool =
+        match s.Node with
+        | PublishStatement own -> own.RecordType = p.Record
+        | _ -> false
+
+    if
+        List.exists publishes (Mommie.Core.Model.Walk.nodeStatements node)
+        && (p.Issuer.IsAtLeast || p.Issuer.IsExactlyMany || not (Totality.totalPattern p))
+    then
+        Source.Retirable
+    else
+        Source.Available
+
 /// Compiles the statements of one body.
 let rec compile (compiler: Compiler) (scope: Scope) (body: Statement list) : Action =
     let actions = body |> List.map (statement compiler scope) |> Array.ofList
@@ -152,6 +168,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
         let b = compile compiler scope b
         fun ctx -> if isTrue (c ctx) then a ctx else b ctx
     | ForEach(b, source, inner) ->
+        let isOrdered = source.Type.IsTSeq
         let source = expr source
         let slot = scope.Slot b.Name
         let inner = compile compiler scope inner
@@ -164,7 +181,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
                     ctx.Frame[slot] <- item
                     inner ctx
 
-            if items.Length < 2 then
+            if isOrdered || items.Length < 2 then
                 run items
             else
                 let start = ctx.State.Copy()
@@ -248,7 +265,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
             Matching.compile compiler scope source Use.None 1000 [] everyLie p
 
         // It covers every available statement, held or not, since it might have arrived. What is published later is not retired.
-        let available = matching Source.Available
+        let available = matching (retirable scope.Node.Value.Node p)
 
         // Nodes that run had what they held.
         let running =
@@ -263,7 +280,9 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
 
             (if ctx.Running then running else available) ctx (fun () ->
                 for u in Seq.skip before ctx.Used do
-                    found.Add(tuple [| ofString u.Record; u.Issuer; u.Value |])
+                    // Retiring what it sent to others does not keep a node from using a copy addressed to itself.
+                    if u.Lie || u.Mine || contains u.Auditors ctx.Me || contains u.Auditors anyone then
+                        found.Add(tuple [| ofString u.Record; u.Issuer; u.Value |])
 
                 false)
             |> ignore

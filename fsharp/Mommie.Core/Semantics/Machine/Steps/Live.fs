@@ -241,6 +241,19 @@ type LiveMachine(started: Started) =
         with NoValue(span, message) ->
             visit.Invoke(move ValueNone false, [||], Some(noSuccessor span message))
 
+    /// The instances of a periodic transition that can fire without changing the state. They are not owed: a fair run could never get rid of them.
+    let idle (index: int) (instance: Instance) (state: State) (t: Trigger) : Duty list =
+        let found = List<Duty>()
+
+        let note (move: Move) (next: State) (failure: Failure option) : unit =
+            if failure.IsNone && fingerprint next = fingerprint state then
+                ValueOption.iter found.Add move.Does
+
+        if isPeriodic t.Plan.Transition then
+            transition index instance state t (MoveVisit note)
+
+        List.ofSeq found
+
     /// Statements of explicit types that arrive.
     let deliveries index (instance: Instance) (state: State) (visit: MoveVisit) =
         for k in 0 .. instance.Known.Length - 1 do
@@ -447,6 +460,7 @@ type LiveMachine(started: Started) =
                                    && state[instance.Queues[t.Input]].Items.Length > 0)
 
                         if fair then
+                            let idle = idle index instance state t
                             let view = Plain state
                             let opens = firing.Begin(instance, view, t)
 
@@ -465,7 +479,11 @@ type LiveMachine(started: Started) =
                                     t,
                                     id,
                                     fun _ ->
-                                        visit (duty Trace.StepKind.Transition index t.Index (firing.InstanceOf t))
+                                        let due = duty Trace.StepKind.Transition index t.Index (firing.InstanceOf t)
+
+                                        if not (List.contains due idle) then
+                                            visit due
+
                                         false
                                 )
 

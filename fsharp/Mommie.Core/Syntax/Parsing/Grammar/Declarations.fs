@@ -76,15 +76,19 @@ let private clause: P<Clause> =
             keyword "UNLESS" >>. pattern .>> keyword "WITHIN" .>>. delay
             |>> fun (p, d) -> TimingClause(Unless(p, d))
             keyword "AFTER" >>. delay |>> fun d -> TimingClause(After d)
+            word "EVERY" >>. delay |>> fun d -> TimingClause(Every d)
         ]
 
 /// The place of a clause among the others; those of one place may be repeated only where they are below 3.
-let private rank kind =
-    if kind = kw "ANDWHEN" then 1
-    elif kind = kw "FOR" then 2
-    elif kind = kw "WHERE" then 3
-    elif kind = kw "UNLESS" || kind = kw "AFTER" then 4
-    else 0
+let private rank (s: Stream) : int =
+    match peekText s with
+    | "ANDWHEN" -> 1
+    | "FOR" -> 2
+    | "WHERE" -> 3
+    | "UNLESS"
+    | "AFTER"
+    | "EVERY" -> 4
+    | _ -> 0
 
 /// Where a clause failed, reading goes on at the next clause, the body, or the next member.
 let private skipClause (s: Stream) =
@@ -93,7 +97,7 @@ let private skipClause (s: Stream) =
         (fun s ->
             let kind = peek s
 
-            rank kind > 0
+            rank s > 0
             || kind = BodyOpen
             || kind = kw "BODY"
             || beginsMember kind
@@ -124,20 +128,19 @@ let private clauses: P<Clause list> =
         let start = index s
 
         let more () =
-            if rank (peek s) = 0 && not (follows s) then
+            if rank s = 0 && not (follows s) then
                 reportFailure s start (mergeErrors error (expected "a clause or a body"))
                 skipClause s
 
-            rank (peek s) > 0
+            rank s > 0
 
         while more () do
-            let kind = peek s
-            let place = rank kind
+            let place = rank s
 
             if place < highest || (place = highest && place >= 3) then
-                Diagnostic.error "MOM1044" (spanHere s) $"{describe kind} is out of order here"
+                Diagnostic.error "MOM1044" (spanHere s) $"`{peekText s}` is out of order here"
                 |> Diagnostic.withMend
-                    "The order is ON or WHEN, ANDWHEN, FOR, WHERE, then UNLESS or AFTER; WHERE, UNLESS and AFTER stand once."
+                    "The order is ON or WHEN, ANDWHEN, FOR, WHERE, then UNLESS, AFTER or EVERY; only ANDWHEN and FOR may repeat."
                 |> s.UserState.Report
 
             highest <- max highest place

@@ -201,12 +201,18 @@ let constraints: P<Constraint list> =
 
             items
 
+/// Whether `EVERY d` follows. EVERY is not reserved: in `X EVERY` and `X EVERY EVERY d` it is the binder of X.
+let beginsEvery (s: Stream) : bool =
+    peekText s = "EVERY"
+    && peekAt s 1 = Tokens.Identifier
+    && peekAt s 2 <> Tokens.Identifier
+
 let private patternBody: P<PatternBody> =
     fun s ->
         if peek s = '(' then
             (parenthesised right |>> Positional) s
         else
-            let binder = (opt name) s
+            let binder = if beginsEvery s then Reply(None) else (opt name) s
 
             if peek s = '{' then
                 (constraints |>> fun cs -> Constraints(binder.Result, cs)) s

@@ -108,7 +108,7 @@ type Lies(request: Request, conditions: Conditions) =
     let searched = lazy (searched request conditions)
 
     let isListed =
-        request.Source = Source.Available
+        (request.Source = Source.Available || request.Source = Source.Retirable)
         && request.Compiler.World.Plan.Reductions.Contains Reduction.Lies
 
     // Equalities whose right side needs nothing but the issuer.

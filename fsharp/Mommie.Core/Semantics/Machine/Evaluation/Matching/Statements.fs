@@ -34,6 +34,7 @@ type Statements(request: Request, conditions: Conditions) =
         match request.Source with
         | Source.Held -> request.Scope.Node.Value.Tracked |> List.findIndex ((=) record)
         | Source.Available
+        | Source.Retirable
         | Source.Published -> -1
 
     let wants (issuers: Value) (s: Value) =
@@ -77,10 +78,18 @@ type Statements(request: Request, conditions: Conditions) =
                     })
                 next
         | _, (false, _) -> false
-        | Source.Available, (true, place) ->
+        | (Source.Available | Source.Retirable), (true, place) ->
             let visible = state.Visible(place, ctx.Me, { Issuers = issuers; Fields = fields })
 
+            let isOnlyIssuer (s: Value) : bool =
+                Value.Same(Pool.issuer s, ctx.Me)
+                && not (Pool.reaches ctx.Me s)
+                && Pool.covers (Pool.auditors s) auditors
+
             published ctx issuers visible (Pool.available ctx.Me wantsMine auditors) next
+            || (request.Source = Source.Retirable
+                && not wantsMine
+                && published ctx issuers state[place] isOnlyIssuer next)
         | Source.Published, (true, place) ->
             let isUsable s =
                 not (state.IsByzantine(Pool.issuer s)) && Pool.covers (Pool.auditors s) auditors
