@@ -1,0 +1,5638 @@
+; PbftService, deployment pbft: every text that the solver was given.
+; A text has two answers: its premises alone, then with the negated claim.
+; obligations.json says whose they are.
+
+; ==== COVER-0f380d8a: Request, Submit
+; COVER: every pair of an issuer and a verifier of Request has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies line.authentication.1))
+(reset)
+; COVER: every pair of an issuer and a verifier of Request has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies line.authentication.1 negated-claim))
+
+; ==== COVER-95947c30: Request, Submit
+(reset)
+; COVER: every auditor of Request has a line under [Non-repudiation] or [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i a t) covered)))
+(assert (=> line.non-repudiation.1 (=> (non-repudiation.1 i a t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors applies line.authentication.1 line.non-repudiation.1))
+(reset)
+; COVER: every auditor of Request has a line under [Non-repudiation] or [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i a t) covered)))
+(assert (=> line.non-repudiation.1 (=> (non-repudiation.1 i a t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors applies line.authentication.1 line.non-repudiation.1 negated-claim))
+
+; ==== COVER-d8ab3906: Prepare, Propose
+(reset)
+; COVER: every pair of an issuer and a verifier of Prepare has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2))
+(reset)
+; COVER: every pair of an issuer and a verifier of Prepare has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2 negated-claim))
+
+; ==== COVER-652b1fd4: Prepare, Propose
+(reset)
+; COVER: every auditor of Prepare has a line under [Non-repudiation] or [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i a t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i a t) covered)))
+(assert (=> line.non-repudiation.1 (=> (non-repudiation.1 i a t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors applies line.authentication.1 line.authentication.2 line.non-repudiation.1))
+(reset)
+; COVER: every auditor of Prepare has a line under [Non-repudiation] or [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i a t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i a t) covered)))
+(assert (=> line.non-repudiation.1 (=> (non-repudiation.1 i a t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors applies line.authentication.1 line.authentication.2 line.non-repudiation.1 negated-claim))
+
+; ==== COVER-17b61415: Reply, Execute
+(reset)
+; COVER: every pair of an issuer and a verifier of Reply has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2))
+(reset)
+; COVER: every pair of an issuer and a verifier of Reply has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2 negated-claim))
+
+; ==== COVER-ad53c07b: Forward, ForwardRequest
+(reset)
+; COVER: every pair of an issuer and a verifier of Forward has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2))
+(reset)
+; COVER: every pair of an issuer and a verifier of Forward has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2 negated-claim))
+
+; ==== COVER-2a466504: ViewChange, Leave
+(reset)
+; COVER: every auditor of ViewChange has a line under [Non-repudiation] or [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i a t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i a t) covered)))
+(assert (=> line.non-repudiation.1 (=> (non-repudiation.1 i a t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors applies line.authentication.1 line.authentication.2 line.non-repudiation.1))
+(reset)
+; COVER: every auditor of ViewChange has a line under [Non-repudiation] or [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i a t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i a t) covered)))
+(assert (=> line.non-repudiation.1 (=> (non-repudiation.1 i a t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors applies line.authentication.1 line.authentication.2 line.non-repudiation.1 negated-claim))
+
+; ==== BIND-88616351: Request, Submit
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.1 mac.SHA-256))
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.1 mac.SHA-256 negated-claim))
+
+; ==== BIND-c8ad520b: Request, Submit
+(reset)
+; BIND: a token of ED25519 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun collisions.SHA-512 () Bool) ; SHA-512 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.token one-token))
+(assert (=> collisions.SHA-512 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors applies given.token line.non-repudiation.1 collisions.SHA-512))
+(reset)
+; BIND: a token of ED25519 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun collisions.SHA-512 () Bool) ; SHA-512 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.token one-token))
+(assert (=> collisions.SHA-512 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors applies given.token line.non-repudiation.1 collisions.SHA-512 negated-claim))
+
+; ==== BIND-1d915c18: Prepare, Propose
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.2 mac.SHA-256))
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.2 mac.SHA-256 negated-claim))
+
+; ==== BIND-d0715def: Prepare, Propose
+(reset)
+; BIND: a token of ED25519 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun collisions.SHA-512 () Bool) ; SHA-512 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.token one-token))
+(assert (=> collisions.SHA-512 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors applies given.token line.non-repudiation.1 collisions.SHA-512))
+(reset)
+; BIND: a token of ED25519 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun collisions.SHA-512 () Bool) ; SHA-512 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.token one-token))
+(assert (=> collisions.SHA-512 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors applies given.token line.non-repudiation.1 collisions.SHA-512 negated-claim))
+
+; ==== BIND-e52f6eee: Reply, Execute
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.1 mac.SHA-256))
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.1 mac.SHA-256 negated-claim))
+
+; ==== BIND-40bf1c21: Forward, ForwardRequest
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.2 mac.SHA-256))
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.2 mac.SHA-256 negated-claim))
+
+; ==== BIND-f4a381df: ViewChange, Leave
+(reset)
+; BIND: a token of ED25519 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun collisions.SHA-512 () Bool) ; SHA-512 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.token one-token))
+(assert (=> collisions.SHA-512 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors applies given.token line.non-repudiation.1 collisions.SHA-512))
+(reset)
+; BIND: a token of ED25519 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun collisions.SHA-512 () Bool) ; SHA-512 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.token one-token))
+(assert (=> collisions.SHA-512 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors applies given.token line.non-repudiation.1 collisions.SHA-512 negated-claim))
+
+; ==== KEYS-09ee6949: Request, Submit
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-e0f84bba: Request, Submit
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.ED25519 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.ED25519 honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-1caeb740: Prepare, Propose
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.2 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.2 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-e996a87e: Prepare, Propose
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.ED25519 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.ED25519 honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-94f7602e: Reply, Execute
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-70f2d90d: Forward, ForwardRequest
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Forward, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.2 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Forward, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.2 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-81ddd198: ViewChange, Leave
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for ViewChange, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (= w slot.principal1) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.ED25519 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for ViewChange, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (= w slot.principal1) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.ED25519 honest-tokens keys-apart negated-claim))
+
+; ==== VERIFY-fdeacab3: Request, Submit
+(reset)
+; VERIFY: Request of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> line.authentication.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.1))
+(reset)
+; VERIFY: Request of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> line.authentication.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.1 negated-claim))
+
+; ==== VERIFY-ff9b8c8d: Request, Submit
+(reset)
+; VERIFY: Request of an honest issuer is accepted as auditable by every honest verifier by ED25519
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies auditors given.auditor line.non-repudiation.1))
+(reset)
+; VERIFY: Request of an honest issuer is accepted as auditable by every honest verifier by ED25519
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies auditors given.auditor line.non-repudiation.1 negated-claim))
+
+; ==== VERIFY-43c60166: Prepare, Propose
+(reset)
+; VERIFY: Prepare of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> line.authentication.2 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.2))
+(reset)
+; VERIFY: Prepare of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> line.authentication.2 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.2 negated-claim))
+
+; ==== VERIFY-39657bf1: Prepare, Propose
+(reset)
+; VERIFY: Prepare of an honest issuer is accepted as auditable by every honest verifier by ED25519
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies auditors given.auditor line.non-repudiation.1))
+(reset)
+; VERIFY: Prepare of an honest issuer is accepted as auditable by every honest verifier by ED25519
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies auditors given.auditor line.non-repudiation.1 negated-claim))
+
+; ==== VERIFY-06fe21cc: Reply, Execute
+(reset)
+; VERIFY: Reply of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> line.authentication.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.1))
+(reset)
+; VERIFY: Reply of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> line.authentication.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.1 negated-claim))
+
+; ==== VERIFY-c6ac3caf: Forward, ForwardRequest
+(reset)
+; VERIFY: Forward of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> line.authentication.2 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.2))
+(reset)
+; VERIFY: Forward of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> line.authentication.2 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.2 negated-claim))
+
+; ==== VERIFY-9e0d26d1: ViewChange, Leave
+(reset)
+; VERIFY: ViewChange of an honest issuer is accepted as auditable by every honest verifier by ED25519
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies auditors given.auditor line.non-repudiation.1))
+(reset)
+; VERIFY: ViewChange of an honest issuer is accepted as auditable by every honest verifier by ED25519
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies auditors given.auditor line.non-repudiation.1 negated-claim))
+
+; ==== AUTHENTIC-850ac2c9: Request, Submit
+(reset)
+; AUTHENTIC: an honest receiver accepts Request as from an honest member of C by HMAC-SHA256 only if that one published exactly it, for that receiver
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens))
+(reset)
+; AUTHENTIC: an honest receiver accepts Request as from an honest member of C by HMAC-SHA256 only if that one published exactly it, for that receiver
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens negated-claim))
+
+; ==== AUTHENTIC-c19e16a0: Prepare, Propose
+(reset)
+; AUTHENTIC: an honest receiver accepts Prepare as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens))
+(reset)
+; AUTHENTIC: an honest receiver accepts Prepare as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens negated-claim))
+
+; ==== AUTHENTIC-05bbced6: Reply, Execute
+(reset)
+; AUTHENTIC: an honest receiver accepts Reply as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens))
+(reset)
+; AUTHENTIC: an honest receiver accepts Reply as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens negated-claim))
+
+; ==== AUTHENTIC-e1dce239: Forward, ForwardRequest
+(reset)
+; AUTHENTIC: an honest receiver accepts Forward as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens))
+(reset)
+; AUTHENTIC: an honest receiver accepts Forward as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens negated-claim))
+
+; ==== AUDIT-SOUND-538bf795: Request, Submit
+(reset)
+; AUDIT-SOUND: an honest auditor is convinced that an honest member of C published Request, auditable by it, only if that is so, whoever shows the evidence
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun convinced () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> given.intended (in a A)))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (=> convinced accepts.1)))
+(assert (=> negated-claim (and convinced (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.i honest.a applies given.shown given.intended line.non-repudiation.1 unforgeable.ED25519 honest-tokens))
+(reset)
+; AUDIT-SOUND: an honest auditor is convinced that an honest member of C published Request, auditable by it, only if that is so, whoever shows the evidence
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun convinced () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> given.intended (in a A)))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (=> convinced accepts.1)))
+(assert (=> negated-claim (and convinced (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.i honest.a applies given.shown given.intended line.non-repudiation.1 unforgeable.ED25519 honest-tokens negated-claim))
+
+; ==== AUDIT-SOUND-d07ecd09: Prepare, Propose
+(reset)
+; AUDIT-SOUND: an honest auditor is convinced that an honest member of R published Prepare, auditable by it, only if that is so, whoever shows the evidence
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun convinced () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> given.intended (in a A)))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (=> convinced accepts.1)))
+(assert (=> negated-claim (and convinced (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.i honest.a applies given.shown given.intended line.non-repudiation.1 unforgeable.ED25519 honest-tokens))
+(reset)
+; AUDIT-SOUND: an honest auditor is convinced that an honest member of R published Prepare, auditable by it, only if that is so, whoever shows the evidence
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun convinced () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> given.intended (in a A)))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (=> convinced accepts.1)))
+(assert (=> negated-claim (and convinced (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.i honest.a applies given.shown given.intended line.non-repudiation.1 unforgeable.ED25519 honest-tokens negated-claim))
+
+; ==== AUDIT-SOUND-f19ffde9: ViewChange, Leave
+(reset)
+; AUDIT-SOUND: an honest auditor is convinced that an honest member of R published ViewChange, auditable by it, only if that is so, whoever shows the evidence
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun convinced () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.shown (and (= w slot.principal1) (not (= w i)))))
+(assert (=> given.intended (in a A)))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (=> convinced accepts.1)))
+(assert (=> negated-claim (and convinced (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.i honest.a applies given.shown given.intended line.non-repudiation.1 unforgeable.ED25519 honest-tokens))
+(reset)
+; AUDIT-SOUND: an honest auditor is convinced that an honest member of R published ViewChange, auditable by it, only if that is so, whoever shows the evidence
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun convinced () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.shown (and (= w slot.principal1) (not (= w i)))))
+(assert (=> given.intended (in a A)))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (=> convinced accepts.1)))
+(assert (=> negated-claim (and convinced (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.i honest.a applies given.shown given.intended line.non-repudiation.1 unforgeable.ED25519 honest-tokens negated-claim))
+
+; ==== AUDIT-TRANSFER-8bf6df95: Request, Submit
+(reset)
+; AUDIT-TRANSFER: what an honest verifier has accepted as auditable Request convinces every honest auditor that is shown it, even when the issuer is corrupt
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun convinced () Bool)
+(declare-fun verifies () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; the statement names the verifier and the auditor; the auditor is another than the verifier
+(declare-fun given.auditable () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun one-rule.ED25519 () Bool) ; all nodes check tokens of ED25519 by one rule, so that what one accepts none refuses (ONE-RULE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.intended (and (in v V) (in a A) (not (= a v)))))
+(assert (=> given.auditable accepted))
+(assert (=> line.non-repudiation.1 (=> accepted verifies)))
+(assert (=> one-rule.ED25519 (=> verifies convinced)))
+(assert (=> negated-claim (not convinced)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.ED25519))
+(reset)
+; AUDIT-TRANSFER: what an honest verifier has accepted as auditable Request convinces every honest auditor that is shown it, even when the issuer is corrupt
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun convinced () Bool)
+(declare-fun verifies () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; the statement names the verifier and the auditor; the auditor is another than the verifier
+(declare-fun given.auditable () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun one-rule.ED25519 () Bool) ; all nodes check tokens of ED25519 by one rule, so that what one accepts none refuses (ONE-RULE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.intended (and (in v V) (in a A) (not (= a v)))))
+(assert (=> given.auditable accepted))
+(assert (=> line.non-repudiation.1 (=> accepted verifies)))
+(assert (=> one-rule.ED25519 (=> verifies convinced)))
+(assert (=> negated-claim (not convinced)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.ED25519 negated-claim))
+
+; ==== AUDIT-TRANSFER-b6e7f509: Prepare, Propose
+(reset)
+; AUDIT-TRANSFER: what an honest verifier has accepted as auditable Prepare convinces every honest auditor that is shown it, even when the issuer is corrupt
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun convinced () Bool)
+(declare-fun verifies () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; the statement names the verifier and the auditor; the auditor is another than the verifier
+(declare-fun given.auditable () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun one-rule.ED25519 () Bool) ; all nodes check tokens of ED25519 by one rule, so that what one accepts none refuses (ONE-RULE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.intended (and (in v V) (in a A) (not (= a v)))))
+(assert (=> given.auditable accepted))
+(assert (=> line.non-repudiation.1 (=> accepted verifies)))
+(assert (=> one-rule.ED25519 (=> verifies convinced)))
+(assert (=> negated-claim (not convinced)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.ED25519))
+(reset)
+; AUDIT-TRANSFER: what an honest verifier has accepted as auditable Prepare convinces every honest auditor that is shown it, even when the issuer is corrupt
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun convinced () Bool)
+(declare-fun verifies () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; the statement names the verifier and the auditor; the auditor is another than the verifier
+(declare-fun given.auditable () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun one-rule.ED25519 () Bool) ; all nodes check tokens of ED25519 by one rule, so that what one accepts none refuses (ONE-RULE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.intended (and (in v V) (in a A) (not (= a v)))))
+(assert (=> given.auditable accepted))
+(assert (=> line.non-repudiation.1 (=> accepted verifies)))
+(assert (=> one-rule.ED25519 (=> verifies convinced)))
+(assert (=> negated-claim (not convinced)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.ED25519 negated-claim))
+
+; ==== AUDIT-TRANSFER-c1eb35e9: ViewChange, Leave
+(reset)
+; AUDIT-TRANSFER: what an honest verifier has accepted as auditable ViewChange convinces every honest auditor that is shown it, even when the issuer is corrupt
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun convinced () Bool)
+(declare-fun verifies () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; the statement names the verifier and the auditor; the auditor is another than the verifier
+(declare-fun given.auditable () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun one-rule.ED25519 () Bool) ; all nodes check tokens of ED25519 by one rule, so that what one accepts none refuses (ONE-RULE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= v slot.principal1) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.intended (and (in v V) (in a A) (not (= a v)))))
+(assert (=> given.auditable accepted))
+(assert (=> line.non-repudiation.1 (=> accepted verifies)))
+(assert (=> one-rule.ED25519 (=> verifies convinced)))
+(assert (=> negated-claim (not convinced)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.ED25519))
+(reset)
+; AUDIT-TRANSFER: what an honest verifier has accepted as auditable ViewChange convinces every honest auditor that is shown it, even when the issuer is corrupt
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun convinced () Bool)
+(declare-fun verifies () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; the statement names the verifier and the auditor; the auditor is another than the verifier
+(declare-fun given.auditable () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun one-rule.ED25519 () Bool) ; all nodes check tokens of ED25519 by one rule, so that what one accepts none refuses (ONE-RULE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= v slot.principal1) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.intended (and (in v V) (in a A) (not (= a v)))))
+(assert (=> given.auditable accepted))
+(assert (=> line.non-repudiation.1 (=> accepted verifies)))
+(assert (=> one-rule.ED25519 (=> verifies convinced)))
+(assert (=> negated-claim (not convinced)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.ED25519 negated-claim))
+
+; ==== CITE-38e833ff: Prepare, Propose
+(reset)
+; CITE: every verifier of Prepare is an auditor of the Request that is cited to it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> negated-claim (not (role.Replica n))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies))
+(reset)
+; CITE: every verifier of Prepare is an auditor of the Request that is cited to it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> negated-claim (not (role.Replica n))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies negated-claim))
+
+; ==== CITE-0680782c: Forward, ForwardRequest
+(reset)
+; CITE: every verifier of Forward is an auditor of the Request that is cited to it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> negated-claim (not (role.Replica n))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies))
+(reset)
+; CITE: every verifier of Forward is an auditor of the Request that is cited to it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> negated-claim (not (role.Replica n))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies negated-claim))
+
+; ==== MERGE-a4b2d741: Request, Submit
+(reset)
+; MERGE: who counts issuers of Request counts each once: no token of HMAC-SHA256 is the word of two
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Request
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Client j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> line.authentication.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting))
+(reset)
+; MERGE: who counts issuers of Request counts each once: no token of HMAC-SHA256 is the word of two
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Request
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Client j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> line.authentication.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting negated-claim))
+
+; ==== MERGE-a80c9082: Request, Submit
+(reset)
+; MERGE: who counts issuers of Request counts each once: no token of ED25519 is the word of two
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Request
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Client j) (not (= j i)) (not (= j a)))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> line.non-repudiation.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting))
+(reset)
+; MERGE: who counts issuers of Request counts each once: no token of ED25519 is the word of two
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Request
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Client j) (not (= j i)) (not (= j a)))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> line.non-repudiation.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting negated-claim))
+
+; ==== MERGE-d56ee3e8: Prepare, Propose
+(reset)
+; MERGE: who counts issuers of Prepare counts each once: no token of HMAC-SHA256 is the word of two
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Prepare
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> line.authentication.2 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.2 counting))
+(reset)
+; MERGE: who counts issuers of Prepare counts each once: no token of HMAC-SHA256 is the word of two
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Prepare
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> line.authentication.2 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.2 counting negated-claim))
+
+; ==== MERGE-42ffafb6: Prepare, Propose
+(reset)
+; MERGE: who counts issuers of Prepare counts each once: no token of ED25519 is the word of two
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Prepare
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j a)))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> line.non-repudiation.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting))
+(reset)
+; MERGE: who counts issuers of Prepare counts each once: no token of ED25519 is the word of two
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Prepare
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j a)))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> line.non-repudiation.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting negated-claim))
+
+; ==== MERGE-417ba896: Reply, Execute
+(reset)
+; MERGE: who counts issuers of Reply counts each once: no token of HMAC-SHA256 is the word of two
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Reply
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> line.authentication.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting))
+(reset)
+; MERGE: who counts issuers of Reply counts each once: no token of HMAC-SHA256 is the word of two
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Reply
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> line.authentication.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting negated-claim))
+
+; ==== MERGE-56d9d945: Forward, ForwardRequest
+(reset)
+; MERGE: who counts issuers of Forward counts each once: no token of HMAC-SHA256 is the word of two
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Forward
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> line.authentication.2 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.2 counting))
+(reset)
+; MERGE: who counts issuers of Forward counts each once: no token of HMAC-SHA256 is the word of two
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Forward
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> line.authentication.2 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.2 counting negated-claim))
+
+; ==== MERGE-3a6a08f0: ViewChange, Leave
+(reset)
+; MERGE: who counts issuers of ViewChange counts each once: no token of ED25519 is the word of two
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes ViewChange
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (= w slot.principal1) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j a)))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> line.non-repudiation.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting))
+(reset)
+; MERGE: who counts issuers of ViewChange counts each once: no token of ED25519 is the word of two
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes ViewChange
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (= w slot.principal1) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j a)))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> line.non-repudiation.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting negated-claim))

@@ -1,0 +1,57 @@
+------------------------ MODULE MCPbftService_change -------------------------
+\* MODEL change of PbftService.mommie:535
+\* A view change away from an equivocating primary. Locked stands in for execution.
+EXTENDS PbftService_change
+
+CONSTANTS
+  c1,
+  r1,
+  r2,
+  r3,
+  r4,
+  a,
+  b
+
+MC_C == {c1}
+
+MC_R == {r1, r2, r3, r4}
+
+MC_f == 1
+
+MC_batchSize == 1
+
+MC_pipeline == 1
+
+MC_period == 2
+
+MC_window == 2
+
+MC_maxBackoff == 1
+
+MC_Op == {a, b}
+
+MC_AtMost_submit == 1
+
+MC_Interpretations == {"free"}
+
+\* INT
+MC_Ints == 0..1
+
+MC_OrderR == <<r1, r2, r3, r4>>
+
+\* FAULTY
+MC_Placements == {{r1, c1} \cap (R \cup C)}
+
+\* LIES Request
+MC_MayLieRequest(lie) == lie.stamp = 1
+
+MC_MayLieCheckpoint(lie2) == TRUE
+
+MC_MayLieNewView(lie3) == TRUE
+
+\* BOUND
+Bound ==
+  \A self \in R \ byz :
+    forwarded[self] = <<>> /\ suspected[self] < 1 /\ voted[self] <= 1 /\ applied[self] = 0
+
+==============================================================================

@@ -1,0 +1,55 @@
+------------------------ MODULE MCPbftService_repeats ------------------------
+\* MODEL repeats of PbftService.mommie:497
+\* A Byzantine primary that repeats a request, within a batch and in the next slot.
+EXTENDS PbftService_batches
+
+CONSTANTS
+  c1,
+  r1,
+  r2,
+  r3,
+  r4,
+  a
+
+MC_C == {c1}
+
+MC_R == {r1, r2, r3, r4}
+
+MC_f == 1
+
+MC_batchSize == 2
+
+MC_pipeline == 1
+
+MC_period == 5
+
+MC_window == 5
+
+MC_maxBackoff == 1
+
+MC_Op == {a}
+
+MC_AtMost_submit == 1
+
+MC_Interpretations == {"free"}
+
+\* INT
+MC_Ints == 0..2
+
+MC_OrderR == <<r1, r2, r3, r4>>
+
+\* FAULTY
+MC_Placements == {{r1} \cap (R \cup C)}
+
+\* LIES Request
+MC_MayLieRequest(lie) == lie.stamp = 1
+
+\* LIES Checkpoint
+MC_MayLieCheckpoint(lie2) == FALSE
+
+MC_MayLieNewView(lie3) == TRUE
+
+\* BOUND
+Bound == \A self \in R \ byz : forwarded[self] = <<>> /\ suspected[self] < 0
+
+==============================================================================

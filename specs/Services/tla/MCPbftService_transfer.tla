@@ -1,0 +1,54 @@
+----------------------- MODULE MCPbftService_transfer ------------------------
+\* MODEL transfer of PbftService.mommie:517
+\* A checkpoint, which a replica may reach by execution or by state transfer.
+EXTENDS PbftService
+
+CONSTANTS
+  c1,
+  r1,
+  r2,
+  r3,
+  r4,
+  a
+
+MC_C == {c1}
+
+MC_R == {r1, r2, r3, r4}
+
+MC_f == 1
+
+MC_batchSize == 1
+
+MC_pipeline == 1
+
+MC_period == 1
+
+MC_window == 1
+
+MC_maxBackoff == 1
+
+MC_Op == {a}
+
+MC_AtMost_submit == 1
+
+MC_Interpretations == {"free"}
+
+\* INT
+MC_Ints == 0..1
+
+MC_OrderR == <<r1, r2, r3, r4>>
+
+\* FAULTY
+MC_Placements == {{r4} \cap (R \cup C)}
+
+\* LIES Request
+MC_MayLieRequest(lie) == lie.stamp = 1
+
+MC_MayLieCheckpoint(lie2) == TRUE
+
+MC_MayLieNewView(lie3) == TRUE
+
+\* BOUND
+Bound == \A self \in R \ byz : forwarded[self] = <<>> /\ suspected[self] < 0 /\ voted[self] <= 1
+
+==============================================================================
