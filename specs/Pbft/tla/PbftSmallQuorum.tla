@@ -779,20 +779,16 @@ EnterNewView(self) ==  \* PbftSmallQuorum.mommie:212
                                    LET each[rest \in SUBSET members] ==
                                          IF rest = {}
                                          THEN [accepted |-> accepted[self],
-                                               view |-> nv.v,
                                                publishedPrepare |-> publishedPrepare]
                                          ELSE LET n == CHOOSE member \in rest : TRUE
                                                   before == each[rest \ {n}]
                                               IN  LET taken2 == n > stable[self]
-                                                      view12 == before.view
+                                                      view12 == nv.v
                                                   IN  [accepted |-> IF taken2
                                                                     THEN (<<view12, n>>
                                                                           :> nv.chosen[n])
                                                                          @@ before.accepted
                                                                     ELSE before.accepted,
-                                                       view |-> IF taken2
-                                                                THEN view12
-                                                                ELSE before.view,
                                                        publishedPrepare |-> IF taken2
                                                                             THEN before.publishedPrepare
                                                                                  \cup {[by |-> self,
@@ -803,7 +799,7 @@ EnterNewView(self) ==  \* PbftSmallQuorum.mommie:212
                                                                                                  m |-> nv.chosen[n]]]}
                                                                             ELSE before.publishedPrepare]
                                    IN  each[members]
-                             IN  /\ view' = [view EXCEPT ![self] = folded.view]
+                             IN  /\ view' = [view EXCEPT ![self] = nv.v]
                                  /\ active' = [active EXCEPT ![self] = TRUE]
                                  /\ accepted' = [accepted EXCEPT ![self] = folded.accepted]
                                  /\ publishedPrepare' = folded.publishedPrepare

@@ -57,6 +57,8 @@ type Scope =
         Assigned: Map<string, Expr>
         /// local names that stand for something else than themselves
         Locals: Map<string, Expr>
+        /// names that the body binds in more than one block
+        Reused: Set<string>
         /// ISSUER
         Issuer: Expr option
         /// for tracked record types, the set of held statements that KNOWN reads here
@@ -147,6 +149,7 @@ let outside (e: Emission) : Scope =
         Self = Name "self"
         Assigned = Map.empty
         Locals = Map.empty
+        Reused = Set.empty
         Issuer = None
         Held = Map.empty
         Intake = Set.empty

@@ -151,6 +151,8 @@ let private operatorSections
                 "positive"
                 "quotient"
                 "remainder"
+                "slice"
+                "get"
                 "product"
                 "map"
                 "options"

@@ -190,7 +190,7 @@ let private action
         (intake |> List.map (fun (r, _, held) -> r, held))
         @ (heldAfter |> List.map (fun (r, name, _) -> r, Name name))
 
-    let run = run t.Body (start after)
+    let run = run t.Body (start t.Body after)
 
     let inner =
         finish
@@ -244,7 +244,7 @@ let initial (e: Emission) (allVariables: string list) (node: Plan.NodePlan) (bod
             [ update started self (Bool true) ]
             [ started ]
             allVariables
-            (run body (start place))
+            (run body (start body place))
 
     let name = e.Names.Global("init " + role, "Start" + legal role)
     let clauses = intake |> List.collect (fun (_, clauses, _) -> clauses)

@@ -52,10 +52,12 @@ and private step (s: Statement) (r: Run) : Run =
     | LocalValue(b, e) ->
         let r = settle [ e ] r
         let value = expr r.Scope e
-        r |> need e value |> add (Defined(em.Names.Local b.Name, value))
+        let name, r = declare b r
+        r |> need e value |> add (Defined(name, value))
     | LocalExtern(b, f, args) ->
         let values, r = arguments args r
-        callStateful (Some(em.Names.Local b.Name)) f values r
+        let name, r = declare b r
+        callStateful (Some name) f values r
     | CallExtern(f, args) ->
         let values, r = arguments args r
         callStateful None f values r

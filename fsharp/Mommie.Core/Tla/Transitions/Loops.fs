@@ -100,9 +100,11 @@ let private outcomes (items: Item list) (result: Expr) : Expr =
     ||> List.foldBack (fun item inner ->
         match item with
         | Chosen(name, set) -> Prefix("UNION", Image(inner, [ bound name set ]))
-        | Defined _
-        | Checked _
-        | Needed _ -> around [ item ] inner)
+        | Defined _ -> around [ item ] inner
+        | Checked condition -> If(condition, inner, Set [])
+        | Needed(path, value) ->
+            Evaluated.evaluating path value false inner
+            |> Option.fold (fun inner condition -> If(condition, inner, Set [])) inner)
 
 /// Runs `body` where `taken` holds and nothing otherwise.
 let private mergeIf (taken: Expr) (body: Run -> Run) (r: Run) : Run =
@@ -181,9 +183,10 @@ let each (run: Statement list -> Run -> Run) span (b: Binder) (source: MExpr) (i
     let r = settle [ source ] r
     let set = expr r.Scope source
     let r = Needed.need source set r
-    let own = em.Names.Local b.Name
 
     if callsOut em inner then
+        let own, declared = declare b r
+
         // Two calls in a row leave different histories: the order of two members would matter.
         let members = em.Names.Fresh "members"
         let taken = em.Names.Fresh "some"
@@ -203,8 +206,16 @@ let each (run: Statement list -> Run -> Run) span (b: Binder) (source: MExpr) (i
             |> add (Defined(taken, Infix("#", Name members, Set [])))
             |> add (Defined(own, Choose(bound (em.Names.Fresh "member") (Name members), Bool true)))
 
-        mergeIf (Name taken) (run inner) r
+        mergeIf
+            (Name taken)
+            (withScope (fun s ->
+                { s with
+                    Locals = declared.Scope.Locals
+                })
+             >> run inner)
+            r
     else
+        let own = em.Names.Local b.Name
         let rest = em.Names.Fresh "rest"
         let fold = em.Names.Fresh "each"
         let before = em.Names.Fresh "before"

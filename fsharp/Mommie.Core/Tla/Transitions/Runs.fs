@@ -38,9 +38,25 @@ type Run =
     }
 
 /// The start of a body.
-let start scope =
+let start (body: Statement list) (scope: Scope) : Run =
+    let bound = ResizeArray<string>()
+
+    List.iter
+        (Walk.statement
+            { Walk.nothing with
+                Binder = fun b -> bound.Add b.Name
+            })
+        body
+
+    let reused =
+        bound
+        |> Seq.countBy id
+        |> Seq.filter (fun (_, n) -> n > 1)
+        |> Seq.map fst
+        |> Set.ofSeq
+
     {
-        Scope = scope
+        Scope = { scope with Reused = reused }
         Pool = Map.empty
         Oracles = Map.empty
         Items = []
@@ -55,6 +71,22 @@ let pool (em: Emission) (r: Run) (key: string) =
 
 /// The run in a changed scope.
 let withScope change (r: Run) = { r with Scope = change r.Scope }
+
+/// Names a local. The definitions of all blocks share one LET, so each local whose name is reused gets a name of its own.
+let declare (b: Binder) (r: Run) : string * Run =
+    let names = r.Scope.Emission.Names
+
+    if r.Scope.Reused.Contains b.Name then
+        let name = names.Fresh b.Name
+
+        name,
+        r
+        |> withScope (fun s ->
+            { s with
+                Locals = s.Locals.Add(b.Name, Name name)
+            })
+    else
+        names.Local b.Name, r
 
 /// The variables of the node that an expression reads, through FUNCTIONs too.
 let variablesRead (em: Emission) role (e: MExpr) =
@@ -202,7 +234,6 @@ let callStateful (name: string option) f (args: Expr list) (r: Run) : Run =
                     }
         }
 
-/// Whether the statements call an EXTERN whose answer is chosen or that leaves history.
 /// An error with `message` where the condition does not hold.
 let check (condition: Expr) (message: string) (em: Emission) (span: Span) =
     Apply("Assert", [ condition; String $"{message} ({em.File}:{span.StartLine})" ])
