@@ -382,6 +382,19 @@ let tests =
                 )
             }
 
+            test "the same can be reached with timers, sequences and maps" {
+                let outcomes =
+                    [
+                        for seed in 1 .. Tier.pick 4 500 do
+                            let text = ServiceGenerator.generate seed
+                            let outcome = compareOne seed text
+                            Expect.isEmpty outcome.Different $"seed {seed}: %A{outcome.Different}\n{text}"
+                            outcome
+                    ]
+
+                Expect.isGreaterThan (outcomes |> List.sumBy _.Decided) outcomes.Length "comparisons are decided"
+            }
+
             test "the same can be reached, whatever reductions are on" {
                 let seeds = [ 1 .. Tier.pick 6 2_000 ]
 

@@ -166,6 +166,45 @@ let private large =
 /// How many random programs.
 let private randomPrograms = Tier.pick 6 500
 
+/// On a cycle TLC may starve one instance of a transition: that leaves the property undecided, and never decides it wrongly.
+let private periodic: Test list =
+    let verdict (name: string) (text: string) : ModelResult =
+        runTlc name (List.exactlyOne (snd (emissions text)))
+
+    [
+        for name, text, expected in Periodic.cases do
+            known name text [ expected ]
+        test "a cycle that starves an instance violates nothing" {
+            Expect.equal (codes (verdict "a starved instance" Periodic.competing)) [ "MOM5205" ] "not fair"
+        }
+        for seed in 1 .. Tier.pick 4 200 do
+            test $"random program with EVERY {seed}" {
+                let text = Periodic.generate seed
+                let program, all = emissions text
+                let property = all.Head.Plan.Live.Value.Property
+
+                let ours =
+                    Liveness.Temporal.check
+                        { defaults with
+                            MaxStates = Some 2_000L
+                        }
+                        program
+                        program.Models.Head
+                        property
+
+                if ours.Verdict.IsUndecided then
+                    skiptest "the embedded checker does not decide it"
+
+                let theirs = verdict $"random program with EVERY {seed}" text
+
+                if codes theirs <> [ "MOM5205" ] then
+                    Expect.equal theirs.Verdict ours.Verdict text
+
+                if theirs.Verdict.IsHolds then
+                    Expect.equal theirs.DistinctStates ours.States text
+            }
+    ]
+
 /// What TLC would print of a run that is not fair: the client asks, and then nothing happens, though the server owes an answer.
 let private starving =
     let state n action asked calls published =
@@ -198,6 +237,7 @@ let tests =
     testList
         "TLC agrees on liveness"
         (programs
+         @ periodic
          @ large
          @ [
              for name, words in

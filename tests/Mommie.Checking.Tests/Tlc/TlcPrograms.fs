@@ -135,6 +135,13 @@ let private bounded =
         Features = BoundedGenerator.features
     }
 
+/// EVERY, ordered loops and the functions on sequences and maps.
+let private services: Corpus =
+    {
+        Draw = drawn taken ServiceGenerator.generate 8 (fun _ -> true)
+        Features = ServiceGenerator.features
+    }
+
 /// The names of the features that a program has and uses.
 let private featuresOf (corpus: Corpus) (drawn: Drawn) =
     // Those that fail are used, too.
@@ -314,6 +321,10 @@ let tests =
             test "they agree on what liars, inputs and EXTERNs say within bounds" {
                 compare bounded "bounded" (Tier.pick 6 60) |> ignore
             }
+
+            test "the corpus of services contains what they use" { contains services [ 1..200 ] }
+
+            test "they agree on timers, sequences and maps" { compare services "services" (Tier.pick 6 500) |> ignore }
 
             test "they agree whatever strings, names and constants are called" {
                 compare named "named" (Tier.pick 6 500) |> ignore
