@@ -59,6 +59,13 @@ public sealed class ChoiceTests
     }
 
     [Fact]
+    public void Only_the_order_of_a_sequence_passes()
+    {
+        Rotate((Paper, -1), (Ink, 5));
+        Assert.Throws<BodyAssertionException>(() => Rotate((Ink, 5), (Paper, -1)));
+    }
+
+    [Fact]
     public void The_limit_of_what_is_tried_is_said()
     {
         var hand = new ClerkNotice { Hand = (_, _) => { } };
@@ -66,6 +73,23 @@ public sealed class ChoiceTests
             hand.Run(Assertions.On(maxAlternatives: 1), node, Clerk.S2, new Tally([Ink, Paper]))
         );
         Assert.Contains("none of the first 1 ways to take it agrees", thrown.Message, StringComparison.Ordinal);
+    }
+
+    private void Rotate(params (Item Item, long Amount)[] emitted)
+    {
+        Entry first = new(Clerk.S1, 5, Ink);
+        Entry second = new(Clerk.S1, 7, Paper);
+        node.Log = [first, second];
+        node.Amounts = ValueMap.Of((Ink, 5L));
+        var hand = new ClerkRotate
+        {
+            Hand = clerk =>
+            {
+                clerk.Log = [second, first];
+                Array.ForEach(emitted, e => clerk.EmitBooked(e.Item, e.Amount));
+            },
+        };
+        hand.Run(Assertions.On(), node);
     }
 
     private void Pick(Item chosen)

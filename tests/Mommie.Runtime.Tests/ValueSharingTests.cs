@@ -96,6 +96,24 @@ public sealed class ValueSharingTests
     }
 
     [Fact]
+    public void Concat_and_slice_agree_with_lists_and_leave_their_operands_unchanged()
+    {
+        var random = new Random(1);
+        var versions = new List<(ValueSeq<long> Sequence, List<long> Items)> { ([], []) };
+        for (var step = 0; step < 500; step++)
+        {
+            var (sequence, items) = versions[random.Next(4) == 0 ? random.Next(versions.Count) : versions.Count - 1];
+            var (from, to) = (random.Next(-2, items.Count + 3), random.Next(-2, items.Count + 3));
+            var added = Enumerable.Range(step, random.Next(12)).Select(i => (long)i).ToList();
+            versions.Add((ValueSeq.Slice(sequence, from, to), [.. items.Where((_, i) => from <= i && i < to)]));
+            versions.Add((ValueSeq.Concat(sequence, added.ToValueSeq()), [.. items, .. added]));
+        }
+
+        Assert.All(versions, version => Assert.Equal(version.Items, version.Sequence));
+        Assert.Equal(versions[^1].Items, ValueSeq.Slice(versions[^1].Sequence, long.MinValue, long.MaxValue));
+    }
+
+    [Fact]
     public void Threads_may_grow_the_same_set_in_different_ways()
     {
         var start = Integers.Range(0, 99);

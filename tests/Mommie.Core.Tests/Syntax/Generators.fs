@@ -394,6 +394,7 @@ let private transition: Gen<Transition> =
                     Gen.constant Immediate
                     Gen.map2 (fun p d -> Unless(p, d)) (pattern 1) delay
                     Gen.map After delay
+                    Gen.map Every delay
                 ]
 
         let! body = optional body

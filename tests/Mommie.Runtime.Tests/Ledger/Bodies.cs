@@ -49,6 +49,13 @@ public sealed partial class ClerkNotice
     partial void Body(IClerk node, Principal c, Tally t) => Hand(node, t);
 }
 
+public sealed partial class ClerkRotate
+{
+    public required Action<IClerk> Hand { get; init; }
+
+    partial void Body(IClerk node) => Hand(node);
+}
+
 public sealed partial class ClerkCount
 {
     public required Action<IClerk, ValueSet<Principal>, VotePartItem> Hand { get; init; }

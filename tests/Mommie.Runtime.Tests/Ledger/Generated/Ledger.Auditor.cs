@@ -11,17 +11,17 @@ using Mommie.Runtime;
 
 namespace Mommie.Runtime.Tests.Ledger;
 
-/// <summary>NODE Auditor as its bodies see it; implemented by the host's node (Ledger.mommie:134).</summary>
+/// <summary>NODE Auditor as its bodies see it; implemented by the host's node (Ledger.mommie:141).</summary>
 public interface IAuditor : INode, ILedgerScope
 {
-    /// <summary>VAR SET&lt;SET&lt;Item&gt;&gt; seen (Ledger.mommie:135).</summary>
+    /// <summary>VAR SET&lt;SET&lt;Item&gt;&gt; seen (Ledger.mommie:142).</summary>
     ValueSet<ValueSet<Item>> Seen { get; set; }
 }
 
 /// <summary>The variables of one NODE Auditor at one moment.</summary>
 public sealed record AuditorState
 {
-    /// <summary>VAR SET&lt;SET&lt;Item&gt;&gt; seen (Ledger.mommie:135).</summary>
+    /// <summary>VAR SET&lt;SET&lt;Item&gt;&gt; seen (Ledger.mommie:142).</summary>
     public required ValueSet<ValueSet<Item>> Seen { get; init; }
 
     /// <summary>The variables of a node as they are now.</summary>
@@ -119,12 +119,12 @@ public sealed class AuditorRecorder : NodeRecorder, IAuditor
     }
 }
 
-/// <summary>The initial values and INIT of NODE Auditor (Ledger.mommie:134).</summary>
+/// <summary>The initial values and INIT of NODE Auditor (Ledger.mommie:141).</summary>
 public sealed partial class AuditorInit
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Auditor", "INIT", "Ledger.mommie", 134, 1, 139, 2);
+        new TransitionPlace("Auditor", "INIT", "Ledger.mommie", 141, 1, 146, 2);
 
     /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
     public void Run(Assertions assertions, IAuditor node)
@@ -154,7 +154,7 @@ public sealed partial class AuditorInit
         ArgumentNullException.ThrowIfNull(node);
         checked
         {
-            // Ledger.mommie:135
+            // Ledger.mommie:142
             node.Seen = ValueSet.Of<ValueSet<Item>>(ValueSet<Item>.Empty);
         }
     }
@@ -181,12 +181,12 @@ public sealed partial class AuditorInit
     }
 }
 
-/// <summary>TRANSITION Audit of NODE Auditor (Ledger.mommie:136).</summary>
+/// <summary>TRANSITION Audit of NODE Auditor (Ledger.mommie:143).</summary>
 public sealed partial class AuditorAudit
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Auditor", "Audit", "Ledger.mommie", 136, 3, 138, 46);
+        new TransitionPlace("Auditor", "Audit", "Ledger.mommie", 143, 3, 145, 46);
 
     /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
     public void Run(Assertions assertions, IAuditor node, Principal c, Tally t)
@@ -226,9 +226,9 @@ public sealed partial class AuditorAudit
     {
         checked
         {
-            node.At(137); // Ledger.mommie:137
+            node.At(144); // Ledger.mommie:144
             node.Require(() => node.Constants.S.Contains(c), "[c IN S == 1, ME, NOONE] Tally t");
-            node.At(138); // Ledger.mommie:138
+            node.At(145); // Ledger.mommie:145
             node.Seen = node.Seen.Union(ValueSet.Of<ValueSet<Item>>(t.Items, ValueSet<Item>.Empty));
         }
     }

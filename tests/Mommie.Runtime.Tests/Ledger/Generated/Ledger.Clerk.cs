@@ -377,7 +377,7 @@ public sealed partial class ClerkInit
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Clerk", "INIT", "Ledger.mommie", 42, 1, 132, 2);
+        new TransitionPlace("Clerk", "INIT", "Ledger.mommie", 42, 1, 139, 2);
 
     /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
     public void Run(Assertions assertions, IClerk node)
@@ -946,6 +946,67 @@ public sealed partial class ClerkClose
             node.Total = node.Log.Size - (node.Last == Option<Item>.Nil ? 0L : 1L);
             node.At(130); // Ledger.mommie:130
             node.Amounts = ValueMap<Item, long>.Empty;
+        }
+    }
+}
+
+/// <summary>TRANSITION Rotate of NODE Clerk (Ledger.mommie:133).</summary>
+public sealed partial class ClerkRotate
+{
+    /// <summary>Where the program says it.</summary>
+    public static TransitionPlace Place { get; } =
+        new TransitionPlace("Clerk", "Rotate", "Ledger.mommie", 133, 3, 138, 6);
+
+    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    public void Run(Assertions assertions, IClerk node)
+    {
+        ArgumentNullException.ThrowIfNull(assertions);
+        if (assertions.Next())
+        {
+            Checked(assertions, node);
+        }
+        else
+        {
+            Body(node);
+        }
+    }
+
+    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    public static void Check(Assertions assertions, ClerkRecorder seen)
+    {
+        ArgumentNullException.ThrowIfNull(assertions);
+        assertions.Check(Place, seen, spec => Spec(spec));
+    }
+
+    /// <summary>The body, written by hand in another part of this class.</summary>
+    [SuppressMessage("Performance", "CA1822", Justification = "A body may use what its class holds.")]
+    partial void Body(IClerk node);
+
+    private void Checked(Assertions assertions, IClerk node)
+    {
+        ClerkRecorder seen = new(node);
+        Body(seen);
+        Check(assertions, seen);
+        seen.Commit(node);
+    }
+
+    /// <summary>The body spec.</summary>
+    private static void Spec(ClerkRecorder node)
+    {
+        checked
+        {
+            node.At(136); // Ledger.mommie:136
+            node.Log =
+                ValueSeq.Concat(ValueSeq.Slice(node.Log, 1L, node.Log.Size), ValueSeq.Slice(node.Log, 0L, 1L));
+            node.At(137); // Ledger.mommie:137
+            foreach (Entry entry in node.Log)
+            {
+                node.At(137); // Ledger.mommie:137
+                node.EmitBooked(
+                    entry.Item,
+                    node.Amounts.GetValueOrDefault(entry.Item, Integers.Subtract(0L, 1L))
+                );
+            }
         }
     }
 }
