@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Mommie.Api;
+using Mommie.Nodes.Tests.Snapshots;
 using Mommie.Testing;
 using Xunit;
 
@@ -16,7 +17,7 @@ public sealed partial class ReplayTests
     });
 
     [Fact]
-    public void Programs_of_specs_do_what_they_say() => Check(Generated.OfSpecs, runs: 1, steps: 120);
+    public void Programs_of_specs_do_what_they_say() => Check(Generated.OfSpecs, runs: 3, steps: 120);
 
     [Fact]
     public void Random_programs_do_what_they_say()
@@ -159,6 +160,12 @@ public sealed partial class ReplayTests
     [GeneratedRegex(@">= n\b")]
     private static partial Regex Bounds();
 
+    // Of three runs, one takes no snapshot, one takes them at every quiescent point, and one at every fifth.
+    private static Schedule WithSnapshots(Generated program, Modelled model, int seed) =>
+        seed % 3 == 0
+            ? new(program, model, seed)
+            : new(program, model, seed, (_, create, host) => new TwinnedCore(create, host, seed % 3 == 1 ? 1 : 5));
+
     private static void Check(IReadOnlyList<(Modelled, Generated)> programs, int runs, int steps)
     {
         var failures = new List<string>();
@@ -167,7 +174,7 @@ public sealed partial class ReplayTests
         {
             for (var seed = 0; seed < runs; seed++)
             {
-                var run = new Schedule(program, model, seed).Run(steps);
+                var run = WithSnapshots(program, model, seed).Run(steps);
                 var report = run.Replay();
                 fired += run.Firings;
                 if (!report.Accepted)

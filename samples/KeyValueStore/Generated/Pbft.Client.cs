@@ -74,6 +74,38 @@ public sealed class ClientCore : NodeCore, IClient
         AcceptTransition = new(this, "Accept", 63);
         SubmitCalls.Opened = OnSubmitCalls;
         ReplyByMRes.Opened = OnReplyByMRes;
+        var state = base.DeclareState();
+        state.AddVariable("stamp", Formats.Int, () => this.Stamp, value => this.Stamp = value);
+        state.AddVariable(
+            "asked",
+            Formats.Set(formats.Request),
+            () => this.Asked,
+            value => this.Asked = value
+        );
+        state.AddVariable(
+            "accepted",
+            Formats.Set(Formats.Tuple(formats.Request, formats.Result)),
+            () => this.Accepted,
+            value => this.Accepted = value
+        );
+        state.AddOutput("done", ArgumentReader.Of(formats.Op), ArgumentReader.Of(formats.Result));
+        state.AddTransition(
+            SubmitTransition,
+            new global::Mommie.Runtime.Nodes.CompositeFormat<(PendingCall, Op)>(
+                each => [each.Item2],
+                each => (this.SubmitCalls.First[0], (Op)each[0]),
+                ArgumentReader.Of(formats.Op)
+            )
+        );
+        state.AddTransition(
+            AcceptTransition,
+            new global::Mommie.Runtime.Nodes.CompositeFormat<ReplyPartMRes>(
+                each => [each.M, each.Res],
+                each => new ReplyPartMRes((Request)each[0], (Result)each[1]),
+                ArgumentReader.Of(formats.Request),
+                ArgumentReader.Of(formats.Result)
+            )
+        );
     }
 
     /// <inheritdoc/>
@@ -220,13 +252,13 @@ public sealed class ClientCore : NodeCore, IClient
     private void OnSubmitCalls(PendingCall call)
     {
         // Submit (Pbft.mommie:54)
-        Consider(new ClientSubmitMatch(this, call));
+        Consider(new ClientSubmitMatch(this, call), call);
     }
 
     private void OnReplyByMRes(Group<Reply, ReplyPartMRes> agreed)
     {
         // Accept (Pbft.mommie:63)
-        Consider(new ClientAcceptMatch(this, agreed));
+        Consider(new ClientAcceptMatch(this, agreed), agreed);
     }
 }
 

@@ -39,9 +39,9 @@ public sealed class PbftFormats : IPbftFormats
         Anybody = Formats.Principal(setting.Everybody);
         Client = Formats.Principal(setting.SetOf("C"));
         Replica = Formats.Principal(setting.SetOf("R"));
-        Op = opaque.Op;
-        Result = opaque.Result;
-        AppState = opaque.AppState;
+        Op = setting.FormatOf("Op", opaque.Op);
+        Result = setting.FormatOf("Result", opaque.Result);
+        AppState = setting.FormatOf("AppState", opaque.AppState);
         Request = new RequestFormat(this);
         PrePrepare = new PrePrepareFormat(this);
         Prepare = new PrepareFormat(this);

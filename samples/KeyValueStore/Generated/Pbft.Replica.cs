@@ -228,6 +228,126 @@ public sealed class ReplicaCore : NodeCore, IReplica
         ViewChangeByV.Opened = OnViewChangeByV;
         ViewChangeByType.Opened = OnViewChangeByType;
         NewViewStatements.Arrived = OnNewViewStatements;
+        var state = base.DeclareState();
+        state.AddVariable("view", Formats.Int, () => this.View, value => this.View = value);
+        state.AddVariable("active", Formats.Bool, () => this.Active, value => this.Active = value);
+        state.AddVariable("nextSeq", Formats.Int, () => this.NextSeq, value => this.NextSeq = value);
+        state.AddVariable("lastExec", Formats.Int, () => this.LastExec, value => this.LastExec = value);
+        state.AddVariable("stable", Formats.Int, () => this.Stable, value => this.Stable = value);
+        state.AddVariable(
+            "stableState",
+            formats.Snapshot,
+            () => this.StableState,
+            value => this.StableState = value
+        );
+        state.AddVariable(
+            "last",
+            Formats.Map(formats.Client, Formats.Int),
+            () => this.Last,
+            value => this.Last = value
+        );
+        state.AddVariable(
+            "answers",
+            Formats.Map(formats.Client, formats.Result),
+            () => this.Answers,
+            value => this.Answers = value
+        );
+        state.AddVariable(
+            "accepted",
+            Formats.Map(Formats.Tuple(Formats.Int, Formats.Int), Formats.Option(formats.Request)),
+            () => this.Accepted,
+            value => this.Accepted = value
+        );
+        state.AddVariable(
+            "prepared",
+            Formats.Set(formats.Cert),
+            () => this.Prepared,
+            value => this.Prepared = value
+        );
+        state.AddTransition(
+            AssignTransition,
+            new global::Mommie.Runtime.Nodes.CompositeFormat<(Principal, Request, long)>(
+                each => [each.Item1, each.Item2, each.Item3],
+                each => ((Principal)each[0], (Request)each[1], (long)each[2]),
+                ArgumentReader.Of(formats.Client),
+                ArgumentReader.Of(formats.Request),
+                ArgumentReader.Of(Formats.Int)
+            )
+        );
+        state.AddTransition(
+            AcceptPrePrepareTransition,
+            new global::Mommie.Runtime.Nodes.CompositeFormat<(PrePrepare, Principal, Request)>(
+                each => [each.Item1, each.Item2, each.Item3],
+                each => ((PrePrepare)each[0], (Principal)each[1], (Request)each[2]),
+                ArgumentReader.Of(formats.PrePrepare),
+                ArgumentReader.Of(formats.Client),
+                ArgumentReader.Of(formats.Request)
+            )
+        );
+        state.AddTransition(PreparedTransition, formats.PrePrepare);
+        state.AddTransition(ExecuteTransition, formats.Commit);
+        state.AddTransition(StabiliseTransition, formats.Checkpoint);
+        state.AddTransition(
+            RequestTimeoutTransition,
+            new global::Mommie.Runtime.Nodes.CompositeFormat<(Principal, Request, long)>(
+                each => [each.Item1, each.Item2, each.Item3],
+                each => ((Principal)each[0], (Request)each[1], (long)each[2]),
+                ArgumentReader.Of(formats.Client),
+                ArgumentReader.Of(formats.Request),
+                ArgumentReader.Of(Formats.Int)
+            )
+        );
+        state.AddTransition(
+            NewViewTimeoutTransition,
+            new global::Mommie.Runtime.Nodes.CompositeFormat<ViewChangePartV>(
+                each => [each.V],
+                each => new ViewChangePartV((long)each[0]),
+                ArgumentReader.Of(Formats.Int)
+            )
+        );
+        state.AddTransition(
+            JoinViewChangeTransition,
+            new global::Mommie.Runtime.Nodes.CompositeFormat<(ViewChangePart, long)>(
+                each => [each.Item1, each.Item2],
+                each => ((ViewChangePart)each[0], (long)each[1]),
+                ArgumentReader.Of(
+                    new global::Mommie.Runtime.Nodes.CompositeFormat<ViewChangePart>(
+                        each => [],
+                        each => new ViewChangePart()
+                    )
+                ),
+                ArgumentReader.Of(Formats.Int)
+            )
+        );
+        state.AddTransition(
+            AnnounceNewViewTransition,
+            new global::Mommie.Runtime.Nodes.CompositeFormat<ViewChangePartV>(
+                each => [each.V],
+                each => new ViewChangePartV((long)each[0]),
+                ArgumentReader.Of(Formats.Int)
+            )
+        );
+        state.AddTransition(
+            EnterNewViewTransition,
+            new global::Mommie.Runtime.Nodes.CompositeFormat<(ViewChangePartV, NewView)>(
+                each => [each.Item1, each.Item2],
+                each => ((ViewChangePartV)each[0], (NewView)each[1]),
+                ArgumentReader.Of(
+                    new global::Mommie.Runtime.Nodes.CompositeFormat<ViewChangePartV>(
+                        each => [each.V],
+                        each => new ViewChangePartV((long)each[0]),
+                        ArgumentReader.Of(Formats.Int)
+                    )
+                ),
+                ArgumentReader.Of(formats.NewView)
+            )
+        );
+        state.SetApplication(
+            externs,
+            formats.AppState,
+            each => each.Snapshot(),
+            (each, value) => each.Restore(value)
+        );
     }
 
     /// <inheritdoc/>
@@ -601,15 +721,15 @@ public sealed class ReplicaCore : NodeCore, IReplica
     private void OnRequestStatements(Held<Request> said)
     {
         // Assign (Pbft.mommie:103)
-        Consider(new ReplicaAssignMatch(this, said));
+        Consider(new ReplicaAssignMatch(this, said), said);
         // AcceptPrePrepare (Pbft.mommie:117)
         foreach (Held<PrePrepare> given1 in PrePrepareStatementsByM[Option.Some<Request>(said.Record)])
         {
-            Consider(new ReplicaAcceptPrePrepareMatch(this, given1, said));
+            Consider(new ReplicaAcceptPrePrepareMatch(this, given1, said), given1, said);
         }
 
         // RequestTimeout (Pbft.mommie:174)
-        Consider(new ReplicaRequestTimeoutMatch(this, said));
+        Consider(new ReplicaRequestTimeoutMatch(this, said), said);
     }
 
     private void OnPrePrepareStatements(Held<PrePrepare> said)
@@ -617,13 +737,13 @@ public sealed class ReplicaCore : NodeCore, IReplica
         // AcceptPrePrepare (Pbft.mommie:117)
         foreach (Held<Request> given2 in RequestStatementsByValue[said.Record.M])
         {
-            Consider(new ReplicaAcceptPrePrepareMatch(this, said, given2));
+            Consider(new ReplicaAcceptPrePrepareMatch(this, said, given2), said, given2);
         }
 
         // Prepared (Pbft.mommie:127)
         foreach (Group<Prepare, Prepare> given2 in PrepareByRecordByNMV[(said.Record.N, said.Record.M, said.Record.V)])
         {
-            Consider(new ReplicaPreparedMatch(this, said, given2));
+            Consider(new ReplicaPreparedMatch(this, said, given2), said, given2);
         }
     }
 
@@ -632,39 +752,39 @@ public sealed class ReplicaCore : NodeCore, IReplica
         // Prepared (Pbft.mommie:127)
         foreach (Held<PrePrepare> given1 in PrePrepareStatementsByNMV[(agreed.Part.N, agreed.Part.M, agreed.Part.V)])
         {
-            Consider(new ReplicaPreparedMatch(this, given1, agreed));
+            Consider(new ReplicaPreparedMatch(this, given1, agreed), given1, agreed);
         }
     }
 
     private void OnCommitByRecord(Group<Commit, Commit> agreed)
     {
         // Execute (Pbft.mommie:137)
-        Consider(new ReplicaExecuteMatch(this, agreed));
+        Consider(new ReplicaExecuteMatch(this, agreed), agreed);
     }
 
     private void OnCheckpointByRecord(Group<Checkpoint, Checkpoint> agreed)
     {
         // Stabilise (Pbft.mommie:153)
-        Consider(new ReplicaStabiliseMatch(this, agreed));
+        Consider(new ReplicaStabiliseMatch(this, agreed), agreed);
     }
 
     private void OnViewChangeByV(Group<ViewChange, ViewChangePartV> agreed)
     {
         // NewViewTimeout (Pbft.mommie:181)
-        Consider(new ReplicaNewViewTimeoutMatch(this, agreed));
+        Consider(new ReplicaNewViewTimeoutMatch(this, agreed), agreed);
         // AnnounceNewView (Pbft.mommie:192)
-        Consider(new ReplicaAnnounceNewViewMatch(this, agreed));
+        Consider(new ReplicaAnnounceNewViewMatch(this, agreed), agreed);
         // EnterNewView (Pbft.mommie:214)
         foreach (Held<NewView> given2 in NewViewStatementsByV[agreed.Part.V])
         {
-            Consider(new ReplicaEnterNewViewMatch(this, agreed, given2));
+            Consider(new ReplicaEnterNewViewMatch(this, agreed, given2), agreed, given2);
         }
     }
 
     private void OnViewChangeByType(Group<ViewChange, ViewChangePart> agreed)
     {
         // JoinViewChange (Pbft.mommie:187)
-        Consider(new ReplicaJoinViewChangeMatch(this, agreed));
+        Consider(new ReplicaJoinViewChangeMatch(this, agreed), agreed);
     }
 
     private void OnNewViewStatements(Held<NewView> said)
@@ -672,7 +792,7 @@ public sealed class ReplicaCore : NodeCore, IReplica
         // EnterNewView (Pbft.mommie:214)
         foreach (Group<ViewChange, ViewChangePartV> given1 in ViewChangeByVByV[said.Record.V])
         {
-            Consider(new ReplicaEnterNewViewMatch(this, given1, said));
+            Consider(new ReplicaEnterNewViewMatch(this, given1, said), given1, said);
         }
     }
 }

@@ -1,3 +1,4 @@
+using Mommie.Runtime.Nodes.Snapshots;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Runtime.Nodes;
@@ -29,7 +30,12 @@ internal sealed class CallReaders(INodeCore node)
         }
     }
 
-    internal NodeCall? Read(ref WireReader reader)
+    internal IReadOnlyList<object> Normalise(NodeCall call, Normaliser normaliser) =>
+        [.. inputs[call.Port].Zip(call.Arguments, (argument, value) => argument.Normalise(normaliser, value))];
+
+    internal NodeCall? Read(ref WireReader reader) => ReadNext(ref reader) is { } call && reader.TryEnd() ? call : null;
+
+    internal NodeCall? ReadNext(ref WireReader reader)
     {
         if (!reader.TryReadText(out var name) || !inputs.TryGetValue(name, out var readers))
         {
@@ -48,7 +54,8 @@ internal sealed class CallReaders(INodeCore node)
             values.Add(value);
         }
 
-        return reader.TryEnd() ? new(name, values) : null;
+        reader.InlinesValues = false;
+        return new(name, values);
     }
 
     internal NodeCall? Parse(string text, out string? error)

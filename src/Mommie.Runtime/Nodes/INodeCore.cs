@@ -28,6 +28,35 @@ public interface INodeCore
     /// <summary>What happened so far.</summary>
     NodeCounters Counters { get; }
 
+    /// <summary>Whether <see cref="SaveSnapshot"/> works for this node and its application.</summary>
+    bool CanSnapshot => SnapshotObstacle is null;
+
+    /// <summary>Why the node takes no snapshots, and what to do about it; null if it does.</summary>
+    string? SnapshotObstacle => "its core was not generated from a program";
+
+    /// <summary>The statements held, in arrival order, with the node's own publications that it may still RETIRE.</summary>
+    IEnumerable<WireStatement> HeldStatements => [];
+
+    /// <summary>Saves the state of the node and of its application, then does what <see cref="Rebuild"/> does.</summary>
+    /// <returns>The snapshot.</returns>
+    /// <exception cref="InvalidOperationException">The node takes no snapshots, or <see cref="Run"/> has more to do.</exception>
+    /// <exception cref="SnapshotException">A value cannot be written, or the application threw. The node is unchanged.</exception>
+    byte[] SaveSnapshot() => throw new InvalidOperationException(SnapshotObstacle);
+
+    /// <summary>
+    /// Puts the node into the form that a loaded snapshot has. This may change the order of later firings, so a replay calls
+    /// it wherever the original run saved a snapshot.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">The node takes no snapshots, or <see cref="Run"/> has more to do.</exception>
+    void Rebuild() => throw new InvalidOperationException(SnapshotObstacle);
+
+    /// <summary>Continues from a snapshot, in place of <see cref="Start"/>. It has no effect on the host.</summary>
+    /// <param name="snapshot">What <see cref="SaveSnapshot"/> returned.</param>
+    /// <returns>The node's time when it was saved. Deadlines stay on that clock.</returns>
+    /// <exception cref="SnapshotException">The snapshot is damaged, too new or another node's. Discard the core.</exception>
+    TimeSpan LoadSnapshot(ReadOnlySpan<byte> snapshot) =>
+        throw new SnapshotException($"{Me} cannot load a snapshot, because {SnapshotObstacle}");
+
     /// <summary>Gives the variables their initial values and lets INIT run with the next <see cref="Run"/>.</summary>
     /// <param name="now">The time, from any fixed start.</param>
     void Start(TimeSpan now);
@@ -37,6 +66,12 @@ public interface INodeCore
     /// <param name="cited">Whether it came as evidence cited by another statement.</param>
     /// <returns>What became of it.</returns>
     Intake Deliver(WireStatement statement, bool cited);
+
+    /// <summary>Takes in a cited statement, and charges it to the quota of whoever cited it.</summary>
+    /// <param name="statement">The statement, whose token was checked.</param>
+    /// <param name="citer">The issuer of the citing statement.</param>
+    /// <returns>What became of it.</returns>
+    Intake DeliverCited(WireStatement statement, Principal citer) => Deliver(statement, cited: true);
 
     /// <summary>A call from the application; it waits, in order, for a transition that takes it.</summary>
     /// <param name="call">The call; <see cref="Parse"/> makes one from text, <see cref="Example"/> one for a load.</param>
@@ -57,6 +92,17 @@ public interface INodeCore
     /// <param name="bytes">The bytes.</param>
     /// <returns>The call; null where they are none.</returns>
     NodeCall? Decode(ReadOnlySpan<byte> bytes) => Parse(Encoding.UTF8.GetString(bytes), out _);
+
+    /// <summary>Writes an OUTPUT as bytes, for the snapshot of a host that has not delivered it yet.</summary>
+    /// <param name="output">The OUTPUT.</param>
+    /// <returns>The bytes.</returns>
+    /// <exception cref="InvalidOperationException">The node takes no snapshots.</exception>
+    ReadOnlyMemory<byte> EncodeOutput(NodeCall output) => throw new InvalidOperationException(SnapshotObstacle);
+
+    /// <summary>Reads what <see cref="EncodeOutput"/> wrote.</summary>
+    /// <param name="bytes">The bytes.</param>
+    /// <returns>The OUTPUT; null if they are none.</returns>
+    NodeCall? DecodeOutput(ReadOnlySpan<byte> bytes) => null;
 
     /// <summary>A call for a load: its arguments differ with the number as far as their types allow.</summary>
     /// <param name="input">The INPUT.</param>
@@ -124,7 +170,7 @@ public enum Intake
 /// <param name="Held">How many statements the node holds.</param>
 public readonly record struct NodeCounters(long Firings, long Undone, long Errors, long Held)
 {
-    /// <summary>How often a quorum could be chosen in more ways than were tried, so that an enabled instance may rest.</summary>
+    /// <summary>How often a join was dropped for lack of quota, or a quorum had more choices than were tried: an enabled instance may rest.</summary>
     public long Cuts { get; init; }
 
     /// <summary>The latest of the firings that <see cref="Undone"/> counts; null if there is none.</summary>

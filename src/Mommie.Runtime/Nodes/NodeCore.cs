@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using Mommie.Runtime.Nodes.Matching;
 using Mommie.Runtime.Wire;
+using Mommie.Runtime.Wire.Chunks;
 
 namespace Mommie.Runtime.Nodes;
 
@@ -10,14 +11,16 @@ namespace Mommie.Runtime.Nodes;
 /// so that the same calls, statements and times give the same run.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class NodeCore : INodeCore, INode, IKnowledge
+public abstract partial class NodeCore : INodeCore, INode, IKnowledge
 {
     /// <summary>How many choices of issuers and records are tried for one quorum before the others are left out.</summary>
     public const int MaxChoices = 10_000;
 
     private const int MaxFirings = 10_000;
 
-    private readonly NodeSetting setting;
+    // Beyond this many untried matches a new one is tried at once, so that a large join is never held whole.
+    private const int MaxBacklog = 16_384;
+
     private readonly Queue<Match> agenda = new();
     private readonly List<Waiting> changes = [];
     private List<Match> delayed = [];
@@ -25,10 +28,11 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
     private readonly PriorityQueue<Match, (TimeSpan, long)> timers = new();
     private readonly Dictionary<Type, StatementTable> tables = [];
     private readonly Dictionary<string, CallQueue> calls = [];
-    private readonly CallReaders readers;
     private readonly Effects effects;
     private readonly WireWriter writer;
+    private IReadOnlyDictionary<string, TimeSpan> durations;
     private long timersSet;
+    private long arrivals;
     private long firings;
     private long undone;
     private long errors;
@@ -46,9 +50,11 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
         ArgumentNullException.ThrowIfNull(setting);
         Me = me;
         effects = new(host);
-        readers = new(this);
+        Readers = new(this);
         Budgets = new(setting.BudgetPerIssuer);
-        this.setting = setting;
+        JoinQuotas = new(Budgets);
+        Setting = setting;
+        durations = setting.Durations;
         Principals = new(setting.Principals);
         writer = new(Principals);
     }
@@ -73,7 +79,7 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
         new(firings, undone, errors, tables.Values.Sum(t => (long)t.Count)) { Cuts = cuts, LastUndone = lastUndone };
 
     /// <summary>How hand-written bodies are held against the program.</summary>
-    public Assertions Assertions => setting.Assertions;
+    public Assertions Assertions => Setting.Assertions;
 
     /// <summary>Who sees each firing.</summary>
     public INodeWitness? Witness { get; set; }
@@ -100,7 +106,26 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
         }
     }
 
+    /// <summary>
+    /// Set by the host while it replays a write-ahead log of format 1 or 2. In those formats RETIRE scans its table and skips
+    /// the node's own invisible publications, joins are free, and a cited statement is charged to its issuer.
+    /// </summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool ReplaysFormat2
+    {
+        get => field || replaysFormat1;
+        set;
+    }
+
+    internal NodeSetting Setting { get; }
+
+    internal ChunkStore? Chunks => Setting.Chunks;
+
+    internal CallReaders Readers { get; }
+
     internal Budgets Budgets { get; }
+
+    internal JoinQuotas JoinQuotas { get; }
 
     internal TimeSpan Now { get; private set; }
 
@@ -135,8 +160,27 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
     public Intake Deliver(WireStatement statement, bool cited)
     {
         ArgumentNullException.ThrowIfNull(statement);
-        return TableOf(statement.RecordType) is { } table ? table.Take(statement, cited) : Intake.NotNeeded;
+        return TableOf(statement.RecordType)?.Take(statement, cited, statement.Issuer) ?? Intake.NotNeeded;
     }
+
+    /// <inheritdoc/>
+    public Intake DeliverCited(WireStatement statement, Principal citer)
+    {
+        ArgumentNullException.ThrowIfNull(statement);
+        var payer = ReplaysFormat2 ? statement.Issuer : citer;
+        return TableOf(statement.RecordType)?.Take(statement, cited: true, payer) ?? Intake.NotNeeded;
+    }
+
+    /// <summary>Changes the timeouts and the quota. Armed timers keep their deadlines, and held statements stay.</summary>
+    /// <param name="durations">Each DURATION, by name.</param>
+    /// <param name="budgetPerIssuer">The quota, as <see cref="NodeSetting.BudgetPerIssuer"/>.</param>
+    public void Revise(IReadOnlyDictionary<string, TimeSpan> durations, long budgetPerIssuer) =>
+        (this.durations, Budgets.Limit) = (durations, budgetPerIssuer);
+
+    /// <summary>How much of its quota each principal uses.</summary>
+    /// <returns>A copy of the charges, in bytes; principals without any are left out.</returns>
+    public IReadOnlyDictionary<Principal, long> QuotaUsage() =>
+        Budgets.Charges.Where(charge => charge.Value > 0).ToDictionary();
 
     /// <inheritdoc/>
     public void Call(NodeCall call)
@@ -152,14 +196,14 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
     }
 
     /// <inheritdoc/>
-    public NodeCall? Parse(string text, out string? error) => readers.Parse(text, out error);
+    public NodeCall? Parse(string text, out string? error) => Readers.Parse(text, out error);
 
     /// <inheritdoc/>
     public ReadOnlyMemory<byte> Encode(NodeCall call)
     {
         ArgumentNullException.ThrowIfNull(call);
         writer.Reset();
-        readers.Write(writer, call);
+        Readers.Write(writer, call);
         return writer.ToArray();
     }
 
@@ -167,7 +211,7 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
     public NodeCall? Decode(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes, Principals);
-        return readers.Read(ref reader);
+        return Readers.Read(ref reader);
     }
 
     /// <inheritdoc/>
@@ -295,6 +339,27 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
         }
     }
 
+    /// <summary>Tries a new match soon.</summary>
+    /// <param name="match">The match.</param>
+    /// <param name="elements">What it is made of.</param>
+    public void Consider(Match match, params ReadOnlySpan<MatchElement> elements)
+    {
+        ArgumentNullException.ThrowIfNull(match);
+        match.Bind(elements);
+        if (agenda.Count + delayed.Count < MaxBacklog || ReplaysFormat2)
+        {
+            Consider(match);
+            return;
+        }
+
+        if (Find(match))
+        {
+            Queue(match);
+        }
+
+        Account(match);
+    }
+
     /// <summary>A value that may be missing, as a condition on one statement: then it is not satisfied.</summary>
     internal bool Satisfies<TRecord>(Func<Said<TRecord>, bool> condition, Said<TRecord> said)
         where TRecord : IRecord
@@ -353,6 +418,15 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
     internal void Then(Action effect) => effects.Add(effect);
 
     internal void IsCut() => cuts++;
+
+    internal long NextArrival() => arrivals++;
+
+    /// <summary>Whether a place in a wait list can be dropped: the match was tried since, or can never fire.</summary>
+    internal bool IsStale(Match match, int ticket) => match.Ticket != ticket || (match.IsGone && !ReplaysFormat2);
+
+    /// <summary>The matches of a transition whose timers are armed or have just expired.</summary>
+    internal List<Match> TimedMatches(TransitionState transition) =>
+        [.. timers.UnorderedItems.Select(timer => timer.Element).Concat(agenda).Where(m => m.Transition == transition)];
 
     internal void WakeAt(TimeSpan due, Match match) => timers.Enqueue(match, (due, timersSet++));
 
@@ -415,7 +489,7 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
     {
         var queue = new CallQueue(this);
         calls.Add(input, queue);
-        readers.Add(input, arguments);
+        Readers.Add(input, arguments);
         return queue;
     }
 
@@ -428,7 +502,7 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
     /// <param name="name">Its name.</param>
     /// <returns>The time that the deployment gives it.</returns>
     public TimeSpan Duration(string name) =>
-        setting.Durations.TryGetValue(name, out var duration)
+        durations.TryGetValue(name, out var duration)
             ? duration
             : throw new SettingException($"the deployment gives DURATION {name} no value");
 
@@ -460,6 +534,30 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
         {
             match.WaitFor(match.Reads);
         }
+
+        if (!hasFired)
+        {
+            Account(match);
+        }
+    }
+
+    // A join is charged for as long as it waits. One that finds no room is dropped.
+    private void Account(Match match)
+    {
+        if (!match.IsJoin || match.IsQueued || ReplaysFormat2)
+        {
+            return;
+        }
+
+        if (!match.IsWaiting || match.IsGone)
+        {
+            JoinQuotas.Refund(match);
+        }
+        else if (match.Account is null && !JoinQuotas.TryCharge(match))
+        {
+            match.Abandon();
+            cuts++;
+        }
     }
 
     private bool FindToFire(Match match)
@@ -483,12 +581,12 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
 
         undone++;
         lastUndone = firing;
-        setting.Undone?.Invoke(firing);
+        Setting.Undone?.Invoke(firing);
     }
 
     private bool Find(Match match)
     {
-        match.Ticket++;
+        match.LeaveWaitLists();
         try
         {
             return match.Find();
@@ -504,7 +602,9 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
     // Nearly every delay is interrupted. Its timer would wake the node for nothing, and make it write to its log.
     private void DropIdleTimers()
     {
-        while (timers.TryPeek(out var match, out var due) && !match.MayBeDueAt(due.Item1))
+        while (
+            timers.TryPeek(out var match, out var due) && (!match.MayBeDueAt(due.Item1) || IsStale(match, match.Ticket))
+        )
         {
             timers.Dequeue();
         }
@@ -525,6 +625,7 @@ public abstract class NodeCore : INodeCore, INode, IKnowledge
             foreach (var match in looked)
             {
                 Find(match);
+                Account(match);
             }
 
             looked.Clear();

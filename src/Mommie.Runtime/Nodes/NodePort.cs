@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics.CodeAnalysis;
+using Mommie.Runtime.Nodes.Snapshots;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Runtime.Nodes;
@@ -36,6 +37,8 @@ public abstract class ArgumentReader
 
     internal abstract bool TryRead(ref WireReader reader, [NotNullWhen(true)] out object? value);
 
+    internal abstract object Normalise(Normaliser normaliser, object value);
+
     private sealed class Reader<T>(Format<T> format) : ArgumentReader
         where T : notnull
     {
@@ -47,6 +50,9 @@ public abstract class ArgumentReader
         }
 
         internal override void Write(WireWriter writer, object value) => format.Write(writer, (T)value);
+
+        internal override object Normalise(Normaliser normaliser, object value) =>
+            normaliser.Normalise(format, (T)value);
 
         internal override bool TryRead(ref WireReader reader, [NotNullWhen(true)] out object? value)
         {

@@ -43,6 +43,24 @@ public abstract class StandIn
             make
         );
 
+    internal void WriteState(WireWriter writer)
+    {
+        writer.WriteNumber(state);
+        Formats.Seq(Formats.Text).Write(writer, history.ToValueSeq());
+    }
+
+    internal bool TryLoadState(ref WireReader reader)
+    {
+        if (!reader.TryReadNumber(out state) || !Formats.Seq(Formats.Text).TryRead(ref reader, out var calls))
+        {
+            return false;
+        }
+
+        history.Clear();
+        history.AddRange(calls);
+        return true;
+    }
+
     /// <summary>A call that changes the state.</summary>
     /// <param name="function">The EXTERN.</param>
     /// <param name="arguments">Its arguments.</param>

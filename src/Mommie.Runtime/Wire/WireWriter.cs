@@ -32,6 +32,9 @@ public sealed class WireWriter(PrincipalTable principals)
     /// <summary>Whether values of chunked TYPEs have their plain encoding, so that the bytes stand alone.</summary>
     internal bool InlinesValues { get; set; }
 
+    /// <summary>How many bytes this writer holds at most. A snapshot may exceed <see cref="MaxLength"/>.</summary>
+    internal int Limit { get; init; } = MaxLength;
+
     /// <summary>Begins anew with no bytes.</summary>
     public void Reset()
     {
@@ -185,11 +188,11 @@ public sealed class WireWriter(PrincipalTable principals)
     private void Grow(int more)
     {
         var needed = (long)Length + more;
-        if (needed > MaxLength)
+        if (needed > Limit)
         {
-            throw new SpecificationException($"a value takes more than {MaxLength >> 20} MiB");
+            throw new SpecificationException($"a value takes more than {Limit >> 20} MiB");
         }
 
-        Array.Resize(ref buffer, (int)Math.Min(MaxLength, Math.Max(needed, 2L * buffer.Length)));
+        Array.Resize(ref buffer, (int)Math.Min(Limit, Math.Max(needed, 2L * buffer.Length)));
     }
 }

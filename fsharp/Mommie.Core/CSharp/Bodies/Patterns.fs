@@ -149,17 +149,34 @@ let internal countOf env (p: Pattern) (count: Expr) =
         Lambda([ part ], translate env TInt count)
     | None -> Lambda([ "_" ], translate env TInt count)
 
+/// Whether an expression in a pattern has a value, and the same one for every statement.
+let private isGiven (p: Pattern) (e: Expr) : bool =
+    let own = patternBinders p |> List.map _.Name |> Set.ofList
+
+    Totality.total e
+    && Set.isEmpty (Set.intersect own (Walk.localNames e))
+    && not (Walk.exists (fun e -> e.Node = Issuer) e)
+
+/// The issuer that a pattern fixes, if there is one that cannot be missing.
+let internal askedIssuer (env: Env) (p: Pattern) : CsExpr option =
+    match p.Issuer with
+    | ThePrincipal e when isGiven p e -> Some(translate env e.Type e)
+    | _ -> None
+
+/// The lambda of a RETIRE on one statement. Its verifier slot `_` also matches own publications that the node cannot verify.
+let internal retireLambda (env: Env) (p: Pattern) : CsExpr =
+    let said = env.Context.Fresh("said", env.Depth)
+    let visible = call (Word said) "IsVisibleTo" [ Member(env.Scope, "Me") ]
+
+    match conditions env (Word said) p |> List.map snd |> List.filter ((<>) visible) with
+    | [] -> Lambda([ "_" ], Word "true")
+    | rest -> Lambda([ said ], conjunction rest)
+
 /// The value that a pattern asks for, where there is one that does not depend on the statement and cannot be missing: the number of
 /// the field (-1: the whole record), its type, how a record gives it, the value.
 let internal asked (env: Env) (p: Pattern) : (CsType * CsExpr list) option =
     let cx = env.Context
-    let own = patternBinders p |> List.map _.Name |> Set.ofList
-
-    let isGiven (e: Expr) =
-        Totality.total e
-        && Set.isEmpty (Set.intersect own (Walk.localNames e))
-        && not (Walk.exists (fun e -> e.Node = Issuer) e)
-
+    let isGiven = isGiven p
     let record = cx.Record p.Record
     let recordType = cx.Type(TRecord p.Record)
     let whole = cx.Fresh("whole", env.Depth)

@@ -112,6 +112,23 @@ let private isLasting (p: Pattern) =
             | _ -> false)
         |> not)
 
+/// A RETIRE of a node that runs. It uses an index if its pattern fixes the issuer or a field.
+let private retire (env: Env) (p: Pattern) : CsExpr =
+    let table = Member(env.Scope, env.Context.TableName(env.Role, p.Record))
+
+    let common =
+        [
+            Word(string (retireSite env p))
+            retireLambda env p
+            Word(if isLasting p then "true" else "false")
+        ]
+
+    match askedIssuer env p, asked env p with
+    | None, None -> call table "Retire" common
+    | Some issuer, None -> call table "RetireOf" (issuer :: common)
+    | issuer, Some(fieldType, key) ->
+        Invoke(Member(table, "RetireWith"), [ fieldType ], defaultArg issuer (Word "null") :: key @ common)
+
 /// A statement; nothing where it only concerns ghost variables. `ghosts` are their names.
 let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement list =
     let cx = env.Context
@@ -221,20 +238,7 @@ let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement 
             place
             Do(call node "Assert" [ value e; Word(Names.quote (Wording.expr cx.Words e)) ])
         ]
-    | Retire p when env.Runs ->
-        [
-            place
-            Do(
-                call
-                    (Member(node, cx.TableName(env.Role, p.Record)))
-                    "Retire"
-                    [
-                        Word(string (retireSite env p))
-                        saidLambda env p
-                        Word(if isLasting p then "true" else "false")
-                    ]
-            )
-        ]
+    | Retire p when env.Runs -> [ place; Do(retire env p) ]
     | Retire p ->
         [
             Comment(

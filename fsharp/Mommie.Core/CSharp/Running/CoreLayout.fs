@@ -2,6 +2,7 @@
 module internal Mommie.Core.CSharp.Running.CoreLayout
 
 open Mommie.Core.Model
+open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.CSharp
@@ -28,6 +29,8 @@ type Layout =
         Queried: Set<string>
         /// the record types whose absence the node tests
         Negated: Set<string>
+        /// the record types of which a RETIRE may match own publications that the node cannot verify
+        RetiredOwn: Set<string>
         /// each input, with the name of its call queue
         Queues: (Port * string) list
         Arrivals: Arrival list
@@ -64,6 +67,47 @@ let private published (n: Node) =
         | _ -> None)
     |> Set.ofList
 
+/// The role that is a subset of no other, and of which this one is a subset.
+let rec private rootRole (program: Program) (role: string) : string =
+    match program.Roles |> List.tryFind (fun r -> r.Name = role) with
+    | Some { Parent = Some parent } -> rootRole program parent
+    | _ -> role
+
+/// Whether a pattern can match a statement that the node issued, and of which it is neither verifier nor auditor.
+let private mayMatchOwn (program: Program) (n: Node) (p: Pattern) : bool =
+    let mayBeMe (e: Expr) : bool =
+        match e.Type with
+        | TRole role
+        | TSet(TRole role) -> rootRole program role = rootRole program n.Role
+        | _ -> true
+
+    let issuerFits =
+        match p.Issuer with
+        | AnyIssuer -> true
+        | ThePrincipal e
+        | OneOf(_, e)
+        | AtLeast(_, e, _)
+        | ExactlyMany(_, e, _)
+        | AllOf e -> mayBeMe e
+
+    let auditorFits =
+        match p.Auditor with
+        | UniversallyAuditable
+        | AllAuditors { Node = Me } -> false
+        | NoAuditor
+        | AllAuditors _ -> true
+
+    p.Verifier = AnyVerifier && issuerFits && auditorFits
+
+let private retiredOwn (program: Program) (n: Node) : Set<string> =
+    Walk.nodeStatements n
+    |> List.choose (fun s ->
+        match s.Node with
+        | Retire p when mayMatchOwn program n p -> Some p.Record
+        | _ -> None)
+    |> Set.ofList
+    |> Set.intersect (published n)
+
 /// The layout of a node whose transitions have been translated into `store` and `arrivals`.
 let layoutOf (cx: Context) (n: Node) (store: Store) (arrivals: Arrival list) : Layout =
     let queried, negated = asked n
@@ -77,6 +121,7 @@ let layoutOf (cx: Context) (n: Node) (store: Store) (arrivals: Arrival list) : L
             |> List.filter (fun (_, r) -> stored.Contains r.Name)
         Queried = queried
         Negated = negated
+        RetiredOwn = retiredOwn cx.Program n
         Queues = n.Inputs |> List.map (fun i -> i, store.Calls i.Name)
         Arrivals = arrivals
     }

@@ -43,6 +43,8 @@ let private makeTable (cx: Context) (n: Node) (layout: Layout) (i: int, r: Recor
         [
             if layout.Negated.Contains r.Name then
                 "KeepsRetired = true"
+            if layout.RetiredOwn.Contains r.Name then
+                "RetiresOwn = true"
             if layout.Queried.Contains r.Name then
                 "CanBeSaid = " + canBeSaid cx n r
             else
@@ -82,12 +84,7 @@ let constructorBody (cx: Context) (n: Node) (layout: Layout) : CsStatement list 
        |> List.map (fun (i, name) ->
            let readers =
                i.Parameters
-               |> List.map (fun b ->
-                   Invoke(
-                       Word(cx.Runtime "ArgumentReader" + ".Of"),
-                       [],
-                       [ Formats.formatOf cx "formats" Set.empty b.Type ]
-                   ))
+               |> List.map (fun b -> Formats.readerOf cx (Formats.formatOf cx "formats" Set.empty b.Type))
 
            Assign(Word name, Invoke(Word "Take", [], Word(Names.quote i.Name) :: readers))))
     @ List.map (makeTable cx n layout) layout.Tables
@@ -109,6 +106,7 @@ let constructorBody (cx: Context) (n: Node) (layout: Layout) : CsStatement list 
                    + ", "
                    + string t.Span.StartLine
                    + (if t.Delay.IsSome then ", isDelayed: true)" else ")")
+                   + (if isPeriodic t then " { IsPeriodic = true }" else "")
                )
            )))
     @ (layout.Arrivals
@@ -250,20 +248,10 @@ let variableValues (cx: Context) (n: Node) : CsMember =
 
 /// `ApplicationState`: the application's state as a string, for comparing replicas.
 let applicationState (cx: Context) (n: Node) : CsMember =
-    let restores =
-        cx.Program.Externs
-        |> List.tryPick (fun x ->
-            match x.Kind, x.Parameters with
-            | ExternKind.Restores, [ p ] ->
-                cx.Program.Externs
-                |> List.tryFind (fun r ->
-                    r.Kind = ExternKind.Reads && r.Result = Some p.Type && List.isEmpty r.Parameters)
-            | _ -> None)
-
     let state =
-        match restores with
+        match Snapshots.readsAndRestores cx.Program with
         | _ when not (callsApplication n) -> Word "null"
-        | Some reads ->
+        | Some(reads, _, _) ->
             Invoke(Member(Word(cx.Runtime "Show"), "Text"), [], [ call (Word "Externs") (cx.ExternName reads.Name) [] ])
         | None -> Word($"(((Externs as {cx.TracedExternsType})?.Application ?? Externs) as {cx.StandInType})?.State")
 

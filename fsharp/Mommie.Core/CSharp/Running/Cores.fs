@@ -61,7 +61,8 @@ let private triggers (cx: Context) (n: Node) (store: Store) (here: Env) : Arriva
             let elements = ofTransition t
 
             let consider args =
-                Do(Invoke(Word "Consider", [], [ New(Named(cx.MatchType(n.Role, t.Name), []), Word "this" :: args) ]))
+                let created = New(Named(cx.MatchType(n.Role, t.Name), []), Word "this" :: args)
+                Do(Invoke(Word "Consider", [], created :: args))
 
             for e in elements do
                 let source, holder =
@@ -119,7 +120,11 @@ let declarations (cx: Context) (n: Node) (isByHand: Transition -> bool) : CsDecl
     let arrivals, starters = triggers cx n store here
     let saved = cx.OwnName(n.Role, "saved", "Saved")
     let layout = layoutOf cx n store arrivals
-    let constructor = CoreMembers.constructorBody cx n layout
+
+    let constructor =
+        CoreMembers.constructorBody cx n layout
+        @ Snapshots.declarations cx n layout (not byHand.IsEmpty)
+
     let applicationState = CoreMembers.applicationState cx n
 
     let init =

@@ -11,6 +11,42 @@ open Mommie.Core.CSharp.Records
 
 let private nameOf (cx: Context) key = cx.Members("formats").Member key
 
+/// The longest tuple that `Formats.Tuple` of the runtime takes.
+[<Literal>]
+let private LongestTuple = 7
+
+/// A member of a value that is written like a tuple.
+type internal CompositeMember =
+    {
+        Type: CsType
+        Format: CsExpr
+        /// takes the member from the value
+        Read: CsExpr -> CsExpr
+    }
+
+/// A format for boxed values.
+let internal readerOf (cx: Context) (format: CsExpr) : CsExpr =
+    Invoke(Word(cx.Runtime "ArgumentReader" + ".Of"), [], [ format ])
+
+/// The format of a value that is written as its members; `combine` makes the value from them.
+let internal composite
+    (cx: Context)
+    (typ: CsType)
+    (members: CompositeMember list)
+    (combine: CsExpr list -> CsExpr)
+    : CsExpr =
+    let split = members |> List.map (fun m -> One(m.Read(Word "each")))
+
+    let unboxed =
+        members |> List.mapi (fun i m -> Word $"({Printer.printType m.Type})each[{i}]")
+
+    New(
+        Named("global::Mommie.Runtime.Nodes.CompositeFormat", [ typ ]),
+        Lambda([ "each" ], CollectionOf split)
+        :: Lambda([ "each" ], combine unboxed)
+        :: (members |> List.map (fun m -> readerOf cx m.Format))
+    )
+
 /// The format of a type as C#; `own` holds the formats of the program, and records in `later` are not made yet.
 let rec formatOf (cx: Context) (own: string) (later: Set<string>) (t: Type) : CsExpr =
     let sub = formatOf cx own later
@@ -34,7 +70,16 @@ let rec formatOf (cx: Context) (own: string) (later: Set<string>) (t: Type) : Cs
     | TSeq t -> general "Seq" [ sub t ]
     | TOption t -> general "Option" [ sub t ]
     | TMap(k, v) -> general "Map" [ sub k; sub v ]
-    | TTuple ts -> general "Tuple" (List.map sub ts)
+    | TTuple ts when ts.Length <= LongestTuple -> general "Tuple" (List.map sub ts)
+    | TTuple ts ->
+        let item (i: int) (itemType: Type) : CompositeMember =
+            {
+                Type = cx.Type itemType
+                Format = sub itemType
+                Read = fun tuple -> Member(tuple, $"Item{i + 1}")
+            }
+
+        composite cx (cx.Type t) (List.mapi item ts) TupleValue
 
 /// The record types inside a type.
 let rec private recordsIn t =
@@ -298,7 +343,9 @@ let declarations (cx: Context) : CsDeclaration list =
 
     let opaque =
         p.OpaqueTypes
-        |> List.map (fun t -> Assign(Word(nameOf cx t), Member(Word "opaque", nameOf cx t)))
+        |> List.map (fun t ->
+            let format = Member(Word "opaque", nameOf cx t)
+            Assign(Word(nameOf cx t), Invoke(Word "setting.FormatOf", [], [ Word(quote t); format ])))
 
     [
         if not (List.isEmpty p.OpaqueTypes) then

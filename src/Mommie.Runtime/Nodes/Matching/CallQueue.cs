@@ -19,10 +19,32 @@ public sealed class CallQueue(NodeCore core)
 
     internal void Add(NodeCall call)
     {
-        waiting.AddLast(new PendingCall(this, call));
+        Append(call);
         if (waiting.Count == 1)
         {
-            Opened?.Invoke(waiting.First!.Value);
+            Reopen();
+        }
+    }
+
+    /// <summary>Adds a call without offering it.</summary>
+    internal void Append(NodeCall call) => waiting.AddLast(new PendingCall(this, call));
+
+    /// <summary>Offers the first call, which has no matches at present.</summary>
+    internal void Reopen()
+    {
+        if (waiting.First?.Value is { } first)
+        {
+            first.ChargedJoins = null;
+            Opened?.Invoke(first);
+        }
+    }
+
+    // Hosts recognise a call by reference, so the NodeCall stays.
+    internal void Normalise(Func<NodeCall, IReadOnlyList<object>> normalise)
+    {
+        foreach (var call in waiting)
+        {
+            call.Arguments = normalise(call.Call);
         }
     }
 
@@ -31,11 +53,9 @@ public sealed class CallQueue(NodeCore core)
     {
         var first = waiting.First!;
         first.Value.IsTaken = true;
+        core.JoinQuotas.Refund(first.Value);
         waiting.RemoveFirst();
-        if (waiting.First is { } next)
-        {
-            Opened?.Invoke(next.Value);
-        }
+        Reopen();
     }
 
     internal void Take()
@@ -47,7 +67,7 @@ public sealed class CallQueue(NodeCore core)
 
 /// <summary>A call that waits for a transition.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PendingCall
+public sealed class PendingCall : MatchElement
 {
     private readonly CallQueue queue;
 
@@ -55,6 +75,7 @@ public sealed class PendingCall
     {
         this.queue = queue;
         Call = call;
+        Arguments = call.Arguments;
     }
 
     /// <summary>Whether a transition has taken it, or it was taken back.</summary>
@@ -62,11 +83,15 @@ public sealed class PendingCall
 
     internal NodeCall Call { get; }
 
+    internal IReadOnlyList<object> Arguments { get; set; }
+
+    internal override bool IsGone => IsTaken;
+
     /// <summary>An argument.</summary>
     /// <typeparam name="T">Its type.</typeparam>
     /// <param name="number">Its number, from 0.</param>
     /// <returns>The argument.</returns>
-    public T Argument<T>(int number) => (T)Call.Arguments[number];
+    public T Argument<T>(int number) => (T)Arguments[number];
 
     /// <summary>The firing takes the call.</summary>
     public void Take() => queue.Take();

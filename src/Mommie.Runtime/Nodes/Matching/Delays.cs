@@ -18,6 +18,16 @@ internal sealed class Delays<TInstance>
     private Dictionary<TInstance, Delay>? others;
     private int look;
 
+    /// <summary>The instances that wait, each with its deadline.</summary>
+    internal IEnumerable<(TInstance Instance, TimeSpan Due)> All
+    {
+        get
+        {
+            var rest = others?.Select(other => (other.Key, other.Value.Due)) ?? [];
+            return ofFirst.Look > 0 ? rest.Prepend((first!, ofFirst.Due)) : rest;
+        }
+    }
+
     /// <summary>The match is looked at: which of its instances are enabled has to be found out anew.</summary>
     internal void Begin() => look++;
 
@@ -70,16 +80,16 @@ internal sealed class Delays<TInstance>
 
     /// <summary>An instance waits no more.</summary>
     /// <param name="instance">The instance.</param>
-    internal void Remove(TInstance instance)
+    /// <returns>Whether it was waiting.</returns>
+    internal bool Remove(TInstance instance)
     {
         if (ofFirst.Look > 0 && Comparer.Equals(first, instance))
         {
             (first, ofFirst) = (default, default);
+            return true;
         }
-        else
-        {
-            others?.Remove(instance);
-        }
+
+        return others?.Remove(instance) == true;
     }
 
     /// <summary>Every instance was looked at: those that are not enabled any more wait their whole delay again.</summary>

@@ -6,7 +6,7 @@ namespace Mommie.Runtime.Nodes.Matching;
 /// <typeparam name="TRecord">The type of the records.</typeparam>
 /// <typeparam name="TPart">The part that they agree on.</typeparam>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Group<TRecord, TPart>
+public sealed class Group<TRecord, TPart> : MatchElement
     where TRecord : class, IRecord
     where TPart : notnull
 {
@@ -19,7 +19,7 @@ public sealed class Group<TRecord, TPart>
     {
         this.core = core;
         Part = part;
-        NewIssuers = new(core);
+        NewIssuers = Waits.OfGroup(core);
     }
 
     /// <summary>What the issuers agree on.</summary>
@@ -30,6 +30,11 @@ public sealed class Group<TRecord, TPart>
 
     /// <summary>Changes when an issuer says something more.</summary>
     public Waits NewIssuers { get; }
+
+    internal override bool IsGone => IsRetired;
+
+    internal override IEnumerable<Principal> Payers =>
+        issuers.Exists(issued => issued.First.Payer is null) ? [] : issuers.Select(issued => issued.First.Payer!.Value);
 
     /// <summary>How many different issuers out of a set said something that satisfies a condition.</summary>
     /// <param name="members">The set.</param>
@@ -106,18 +111,20 @@ public sealed class Group<TRecord, TPart>
         }
     }
 
-    internal void Add(Held<TRecord> statement)
+    // Whether its issuer is new to the group.
+    internal bool Add(Held<TRecord> statement)
     {
         var at = IndexOf(statement.Issuer);
         if (at < 0)
         {
             issuers.Add(new(statement, null));
-            return;
+            return true;
         }
 
         var others = issuers[at].Others ?? [];
         others.Add(statement);
         issuers[at] = issuers[at] with { Others = others };
+        return false;
     }
 
     // Whether nothing is left.

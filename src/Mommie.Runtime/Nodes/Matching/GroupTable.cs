@@ -13,7 +13,8 @@ public sealed class GroupTable<TRecord, TPart> : IFollower<TRecord>
     private readonly NodeCore core;
     private readonly Func<TRecord, TPart> part;
     private readonly Dictionary<TPart, Group<TRecord, TPart>> groups = [];
-    private readonly List<Action<Group<TRecord, TPart>, bool>> indices = [];
+    private readonly ArrivalOrder<Group<TRecord, TPart>> ordered = new();
+    private readonly List<IIndex<Group<TRecord, TPart>>> indices = [];
 
     internal GroupTable(NodeCore core, Func<TRecord, TPart> part)
     {
@@ -24,8 +25,8 @@ public sealed class GroupTable<TRecord, TPart> : IFollower<TRecord>
     /// <summary>Called when the first statement of a group has come.</summary>
     public Action<Group<TRecord, TPart>>? Opened { get; set; }
 
-    /// <summary>Every group.</summary>
-    public IReadOnlyCollection<Group<TRecord, TPart>> All => groups.Values;
+    /// <summary>Every group, ordered like <see cref="StatementTable{TRecord}.All"/>.</summary>
+    public IReadOnlyCollection<Group<TRecord, TPart>> All => core.ReplaysFormat2 ? groups.Values : ordered;
 
     /// <summary>Groups by a value that a pattern asks for.</summary>
     /// <typeparam name="TKey">The type of the value.</typeparam>
@@ -35,19 +36,7 @@ public sealed class GroupTable<TRecord, TPart> : IFollower<TRecord>
         where TKey : notnull
     {
         var index = new Index<Group<TRecord, TPart>, TKey>(core, key);
-        indices.Add(
-            (group, isNew) =>
-            {
-                if (isNew)
-                {
-                    index.Add(group);
-                }
-                else
-                {
-                    index.Remove(group);
-                }
-            }
-        );
+        indices.Add(index);
         return index;
     }
 
@@ -56,16 +45,24 @@ public sealed class GroupTable<TRecord, TPart> : IFollower<TRecord>
         var key = part(statement.Record);
         if (groups.TryGetValue(key, out var group))
         {
-            group.Add(statement);
+            var isNewIssuer = group.Add(statement);
             group.NewIssuers.Changed();
+            if (isNewIssuer && group.HasCutJoins)
+            {
+                // The new issuer may have room for the joins that the others could not pay for.
+                group.HasCutJoins = false;
+                Opened?.Invoke(group);
+            }
+
             return;
         }
 
         groups[key] = group = new(core, key);
+        ordered.Add(group);
         group.Add(statement);
         foreach (var index in indices)
         {
-            index(group, true);
+            index.Add(group);
         }
 
         Opened?.Invoke(group);
@@ -77,10 +74,19 @@ public sealed class GroupTable<TRecord, TPart> : IFollower<TRecord>
         if (groups.TryGetValue(key, out var group) && group.Remove(statement))
         {
             groups.Remove(key);
+            ordered.Remove(group);
+            core.JoinQuotas.Refund(group);
             foreach (var index in indices)
             {
-                index(group, false);
+                index.Remove(group);
             }
         }
+    }
+
+    void IFollower<TRecord>.Clear()
+    {
+        groups.Clear();
+        ordered.Clear();
+        indices.ForEach(index => index.Clear());
     }
 }

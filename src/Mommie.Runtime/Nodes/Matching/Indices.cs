@@ -11,6 +11,19 @@ internal interface IFollower<TRecord>
     void Add(Held<TRecord> statement);
 
     void Remove(Held<TRecord> statement);
+
+    void Clear();
+}
+
+/// <summary>An index with any type of key.</summary>
+/// <typeparam name="TElement">What it indexes.</typeparam>
+internal interface IIndex<TElement>
+{
+    void Add(TElement element);
+
+    void Remove(TElement element);
+
+    void Clear();
 }
 
 /// <summary>Elements of a trigger by a value that a pattern asks for.</summary>
@@ -19,7 +32,7 @@ internal interface IFollower<TRecord>
 /// <param name="core">The node.</param>
 /// <param name="key">The value of an element; one for which it has none is not found.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Index<TElement, TKey>(NodeCore core, Func<TElement, TKey> key)
+public sealed class Index<TElement, TKey>(NodeCore core, Func<TElement, TKey> key) : IIndex<TElement>
     where TElement : class
     where TKey : notnull
 {
@@ -34,7 +47,9 @@ public sealed class Index<TElement, TKey>(NodeCore core, Func<TElement, TKey> ke
             ? found as List<TElement> ?? (IReadOnlyList<TElement>)[(TElement)found]
             : [];
 
-    internal void Add(TElement element)
+    void IIndex<TElement>.Clear() => elements.Clear();
+
+    void IIndex<TElement>.Add(TElement element)
     {
         if (core.TryValue(key, element, out var value))
         {
@@ -50,7 +65,7 @@ public sealed class Index<TElement, TKey>(NodeCore core, Func<TElement, TKey> ke
         }
     }
 
-    internal void Remove(TElement element)
+    void IIndex<TElement>.Remove(TElement element)
     {
         if (
             core.TryValue(key, element, out var value)
@@ -68,9 +83,13 @@ internal sealed class StatementIndex<TRecord, TKey>(Index<Held<TRecord>, TKey> i
     where TRecord : class, IRecord
     where TKey : notnull
 {
-    internal Index<Held<TRecord>, TKey> Index => index;
+    private readonly IIndex<Held<TRecord>> entries = index;
 
-    public void Add(Held<TRecord> statement) => index.Add(statement);
+    internal Index<Held<TRecord>, TKey> Index { get; } = index;
 
-    public void Remove(Held<TRecord> statement) => index.Remove(statement);
+    public void Add(Held<TRecord> statement) => entries.Add(statement);
+
+    public void Remove(Held<TRecord> statement) => entries.Remove(statement);
+
+    public void Clear() => entries.Clear();
 }

@@ -9,10 +9,34 @@ namespace Mommie.Runtime.Nodes.Matching;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class Match
 {
+    // One element, or an array of those of a join. Null if there is none, or if the release generated the match.
+    private object? elements;
+    private bool isListed;
+
     /// <summary>Changes whenever the match is tried: places at which it waited before do not count any more.</summary>
-    internal int Ticket { get; set; }
+    internal int Ticket { get; private set; }
 
     internal bool IsQueued { get; set; }
+
+    internal bool IsJoin => elements is MatchElement[];
+
+    /// <summary>The elements of a join.</summary>
+    internal MatchElement[] Elements => (MatchElement[])elements!;
+
+    /// <summary>The account that a waiting join is charged to.</summary>
+    internal JoinQuotas.Account? Account { get; set; }
+
+    /// <summary>Whether one of its elements was retired or taken.</summary>
+    internal bool IsGone =>
+        elements switch
+        {
+            MatchElement[] joined => Array.Exists(joined, element => element.IsGone),
+            MatchElement one => one.IsGone,
+            _ => false,
+        };
+
+    /// <summary>Whether a change or a timer will wake it.</summary>
+    internal virtual bool IsWaiting => isListed;
 
     /// <summary>What all matches of the transition share.</summary>
     internal abstract TransitionState Transition { get; }
@@ -28,6 +52,28 @@ public abstract class Match
 
     /// <summary>Looks for an instance that is enabled, and says where to wait if there is none.</summary>
     protected internal abstract void Search();
+
+    internal void Bind(ReadOnlySpan<MatchElement> to) => elements = to.Length == 1 ? to[0] : to.ToArray();
+
+    /// <summary>Enters a wait list.</summary>
+    /// <returns>The ticket under which it waits there.</returns>
+    internal int Enlist()
+    {
+        isListed = true;
+        return Ticket;
+    }
+
+    internal void LeaveWaitLists()
+    {
+        Ticket++;
+        isListed = false;
+    }
+
+    /// <summary>Stops waiting for anything.</summary>
+    internal virtual void Abandon() => LeaveWaitLists();
+
+    /// <summary>Hands the deadlines that lie ahead to the transition, for the matches that replace this one.</summary>
+    internal abstract void KeepDeadlines();
 
     /// <summary>Looks for an instance that may fire now.</summary>
     /// <returns>Whether there is one.</returns>
@@ -65,13 +111,32 @@ public abstract class Match
 public abstract class Match<TInstance>(Transition<TInstance> transition) : Match
     where TInstance : notnull
 {
+    // A period of zero would never let the node rest.
+    private static readonly TimeSpan MinPeriod = TimeSpan.FromMilliseconds(1);
+
     private TInstance? chosen;
     private Delays<TInstance>? delays;
     private bool isChosen;
 
     internal override TransitionState Transition => transition;
 
+    internal override bool IsWaiting => base.IsWaiting || delays is not null;
+
     internal override bool MayBeDueAt(TimeSpan time) => delays?.MayBeDueAt(time) == true;
+
+    internal override void Abandon()
+    {
+        base.Abandon();
+        delays = null;
+    }
+
+    internal override void KeepDeadlines()
+    {
+        foreach (var (instance, due) in delays?.All.Where(delay => delay.Due > transition.Core.Now) ?? [])
+        {
+            transition.KeepDeadline(instance, due);
+        }
+    }
 
     internal override bool Find()
     {
@@ -106,7 +171,16 @@ public abstract class Match<TInstance>(Transition<TInstance> transition) : Match
         delays?.Remove(chosen!);
 
         // A call is part of its instance, and never comes again.
-        if (!transition.Core.TakesCall)
+        if (transition.Core.TakesCall)
+        {
+            return;
+        }
+
+        if (transition.IsPeriodic)
+        {
+            RestartPeriodElsewhere(chosen!);
+        }
+        else
         {
             transition.Fired.Add(chosen!);
         }
@@ -140,7 +214,7 @@ public abstract class Match<TInstance>(Transition<TInstance> transition) : Match
 
         if (!delays.TryFind(instance, out var due))
         {
-            due = transition.Core.Now + Delay();
+            due = Deadline(instance);
             delays.Add(instance, due);
             transition.Core.WakeAt(due, this);
         }
@@ -162,6 +236,29 @@ public abstract class Match<TInstance>(Transition<TInstance> transition) : Match
     /// <summary>How long the instance that is being chosen must have been enabled without interruption.</summary>
     /// <returns>The time.</returns>
     protected virtual TimeSpan Delay() => TimeSpan.Zero;
+
+    private TimeSpan Deadline(TInstance instance)
+    {
+        if (transition.Deadlines?.TryGetValue(instance, out var kept) == true)
+        {
+            return kept;
+        }
+
+        var delay = Delay();
+        return transition.Core.Now + (transition.IsPeriodic && delay < MinPeriod ? MinPeriod : delay);
+    }
+
+    // An instance fires once a period, however many matches enable it.
+    private void RestartPeriodElsewhere(TInstance instance)
+    {
+        foreach (var other in transition.Core.TimedMatches(transition))
+        {
+            if (((Match<TInstance>)other).delays?.Remove(instance) == true)
+            {
+                transition.Core.Consider(other);
+            }
+        }
+    }
 
     private bool TryPick(TInstance instance)
     {

@@ -1,6 +1,8 @@
 using System.ComponentModel;
 using System.Diagnostics.CodeAnalysis;
+using Mommie.Runtime.Nodes.Snapshots;
 using Mommie.Runtime.Wire;
+using Mommie.Runtime.Wire.Chunks;
 
 namespace Mommie.Runtime.Nodes.Matching;
 
@@ -23,7 +25,22 @@ public abstract class StatementTable
 
     internal abstract IEnumerable<Statement> Statements { get; }
 
-    internal abstract Intake Take(WireStatement statement, bool cited);
+    /// <summary>Everything that a snapshot holds of the table.</summary>
+    internal abstract IEnumerable<IHeldStatement> Entries { get; }
+
+    internal abstract Intake Take(WireStatement statement, bool cited, Principal payer);
+
+    /// <summary>Decodes a statement of a snapshot, for <see cref="Reinsert"/>; null if its record is refused.</summary>
+    internal abstract IHeldStatement? Load(WireStatement statement, Principal? payer, bool isRetired);
+
+    /// <summary>Gives a statement the record that a loaded node would have.</summary>
+    internal abstract void Normalise(IHeldStatement statement, Normaliser normaliser);
+
+    /// <summary>Empties the table, its groups and its indices, without retiring anything.</summary>
+    internal abstract void Clear();
+
+    /// <summary>Adds a statement that the node has held before, whatever the quota.</summary>
+    internal abstract void Reinsert(IHeldStatement statement);
 
     internal abstract void DropFormat1Filters();
 
@@ -45,7 +62,15 @@ public sealed class StatementTable<TRecord> : StatementTable
     private const int RecentRecords = 256;
     private const int LongestRecent = 1024;
 
+    // Stands for the field of a RETIRE that fixes only the issuer.
+    private const int NoField = -2;
+
     private readonly Dictionary<WireStatement, Held<TRecord>> statements = [];
+    private readonly ArrivalOrder<Held<TRecord>> ordered = new();
+
+    // The node's own publications of which it is neither verifier nor auditor. Only RETIRE sees them.
+    private readonly Dictionary<WireStatement, Held<TRecord>> invisible = [];
+    private readonly RetireIndices<TRecord> retireIndices;
     private readonly Dictionary<int, object> indices = [];
     private readonly Dictionary<int, Func<Said<TRecord>, bool>> filters = [];
     private readonly List<IFollower<TRecord>> followers = [];
@@ -64,6 +89,8 @@ public sealed class StatementTable<TRecord> : StatementTable
         this.core = core;
         this.number = number;
         this.format = format;
+        retireIndices = new(core, Unretired);
+        core.Chunks?.Register(number, format, core.Principals);
     }
 
     /// <summary>Called when a statement has come.</summary>
@@ -75,15 +102,20 @@ public sealed class StatementTable<TRecord> : StatementTable
     /// <summary>Whether no pattern of the node asks for the type: statements are published, and not kept.</summary>
     public bool IsWriteOnly { get; init; }
 
+    /// <summary>Whether a RETIRE may match the node's own publications of which it is neither verifier nor auditor.</summary>
+    public bool RetiresOwn { get; init; }
+
     /// <summary>Whether some PUBLISH of the program can have said it to the node: nothing else is taken in.</summary>
     public Func<Said<TRecord>, bool>? CanBeSaid { get; init; }
 
-    /// <summary>Every statement held.</summary>
-    public IReadOnlyCollection<Held<TRecord>> All => statements.Values;
+    /// <summary>Every statement held, in arrival order; in the order of its hash table for the replay of an old log.</summary>
+    public IReadOnlyCollection<Held<TRecord>> All => core.ReplaysFormat2 ? statements.Values : ordered;
 
-    internal override int Count => statements.Count;
+    internal override int Count => statements.Count + invisible.Count;
 
-    internal override IEnumerable<Statement> Statements => statements.Values.Select(StatementOf);
+    internal override IEnumerable<IHeldStatement> Entries => statements.Values.Concat(invisible.Values);
+
+    internal override IEnumerable<Statement> Statements => All.Select(StatementOf);
 
     /// <summary>Groups the statements by a part of their records.</summary>
     /// <typeparam name="TPart">The part.</typeparam>
@@ -151,7 +183,7 @@ public sealed class StatementTable<TRecord> : StatementTable
     /// <param name="condition">The pattern, on one statement.</param>
     /// <returns>The statements as they travel.</returns>
     public IEnumerable<WireStatement> Cited(Func<Said<TRecord>, bool> condition) =>
-        statements.Values.Where(s => core.Satisfies(condition, s.Said)).Select(s => s.Wire);
+        All.Where(s => core.Satisfies(condition, s.Said)).Select(s => s.Wire);
 
     /// <summary>The statements held that satisfy a CITING pattern, looked for among those that say one value.</summary>
     /// <typeparam name="TKey">The type of the field.</typeparam>
@@ -175,23 +207,61 @@ public sealed class StatementTable<TRecord> : StatementTable
     /// <param name="isLasting">Whether the pattern reads no state: under <see cref="NodeCore.ReplaysFormat1"/> it then filters arrivals.</param>
     public void Retire(int site, Func<Said<TRecord>, bool> condition, bool isLasting)
     {
-        var leaving = statements.Values.Where(s => !s.IsRetired && core.Satisfies(condition, s.Said)).ToList();
-        core.Retire(leaving, Remove);
+        RetireAmong(core.ReplaysFormat2 ? All.Where(s => !s.IsRetired) : Unretired(), condition);
         if (isLasting && core.ReplaysFormat1)
         {
             core.Then(() => filters[site] = condition);
         }
     }
 
+    /// <summary>A RETIRE whose pattern fixes the issuer.</summary>
+    /// <param name="issuer">The issuer.</param>
+    /// <param name="site">As for <see cref="Retire"/>.</param>
+    /// <param name="condition">The pattern, on one statement.</param>
+    /// <param name="isLasting">As for <see cref="Retire"/>.</param>
+    public void RetireOf(Principal issuer, int site, Func<Said<TRecord>, bool> condition, bool isLasting) =>
+        RetireWith(issuer, NoField, _ => true, true, site, condition, isLasting);
+
+    /// <summary>A RETIRE whose pattern fixes a field, and perhaps the issuer.</summary>
+    /// <typeparam name="TKey">The type of the field.</typeparam>
+    /// <param name="issuer">The issuer; null if it is not fixed.</param>
+    /// <param name="field">The number of the field; -1 for the whole record.</param>
+    /// <param name="read">Reads the field.</param>
+    /// <param name="value">The value.</param>
+    /// <param name="site">As for <see cref="Retire"/>.</param>
+    /// <param name="condition">The pattern, on one statement.</param>
+    /// <param name="isLasting">As for <see cref="Retire"/>.</param>
+    public void RetireWith<TKey>(
+        Principal? issuer,
+        int field,
+        Func<TRecord, TKey> read,
+        TKey value,
+        int site,
+        Func<Said<TRecord>, bool> condition,
+        bool isLasting
+    )
+        where TKey : notnull
+    {
+        if (core.ReplaysFormat2)
+        {
+            Retire(site, condition, isLasting);
+        }
+        else
+        {
+            RetireAmong(retireIndices.Find(issuer, field, read, value), condition);
+        }
+    }
+
     internal override void DropFormat1Filters() => filters.Clear();
 
-    internal override Intake Take(WireStatement statement, bool cited)
+    internal override Intake Take(WireStatement statement, bool cited, Principal payer)
     {
         if (statements.TryGetValue(statement, out var held))
         {
             if (cited && held.IsRetired)
             {
                 held.IsRetired = false;
+                retireIndices.Add(held);
                 core.Witness?.Held(core.Me, StatementOf(held));
                 Arrived?.Invoke(held);
                 return Intake.Held;
@@ -210,7 +280,7 @@ public sealed class StatementTable<TRecord> : StatementTable
             return Intake.Malformed;
         }
 
-        held = new(statement, record);
+        held = new(statement, record, payer);
         if (
             !held.Said.IsVisibleTo(core.Me)
             || (CanBeSaid is not null && !core.Satisfies(CanBeSaid, held.Said))
@@ -220,7 +290,7 @@ public sealed class StatementTable<TRecord> : StatementTable
             return Intake.NotNeeded;
         }
 
-        if (!core.Budgets.TryCharge(statement))
+        if (!core.Budgets.HasRoom(payer, statement))
         {
             return Intake.OverBudget;
         }
@@ -235,18 +305,59 @@ public sealed class StatementTable<TRecord> : StatementTable
 
     internal override void TakeOwn(WireStatement statement, IRecord record)
     {
-        if (!IsWriteOnly && !statements.ContainsKey(statement))
+        if (IsWriteOnly || statements.ContainsKey(statement))
         {
-            var held = new Held<TRecord>(statement, (TRecord)record);
-            if (held.Said.IsVisibleTo(core.Me))
-            {
-                if (!statement.Verifiers.Contains(core.Me))
-                {
-                    core.Witness?.Held(core.Me, StatementOf(held));
-                }
+            return;
+        }
 
-                Add(held);
-            }
+        var held = new Held<TRecord>(statement, (TRecord)record, payer: null) { IsComputed = true };
+        if (!held.Said.IsVisibleTo(core.Me))
+        {
+            AddInvisible(held);
+            return;
+        }
+
+        if (!statement.Verifiers.Contains(core.Me))
+        {
+            core.Witness?.Held(core.Me, StatementOf(held));
+        }
+
+        Add(held);
+    }
+
+    internal override IHeldStatement? Load(WireStatement statement, Principal? payer, bool isRetired) =>
+        TryRead(statement, out var record, isStored: true)
+            ? new Held<TRecord>(statement, record, payer) { IsRetired = isRetired }
+            : null;
+
+    internal override void Normalise(IHeldStatement statement, Normaliser normaliser)
+    {
+        if (statement is Held<TRecord> { IsComputed: true } held)
+        {
+            (held.Record, held.IsComputed) = (normaliser.Normalise(format, held.Record), false);
+        }
+    }
+
+    internal override void Clear()
+    {
+        statements.Clear();
+        ordered.Clear();
+        invisible.Clear();
+        retireIndices.Clear();
+        followers.ForEach(follower => follower.Clear());
+    }
+
+    internal override void Reinsert(IHeldStatement statement)
+    {
+        var held = (Held<TRecord>)statement;
+        held.ChargedJoins = null;
+        if (held.Said.IsVisibleTo(core.Me))
+        {
+            Add(held);
+        }
+        else
+        {
+            AddInvisible(held);
         }
     }
 
@@ -274,7 +385,7 @@ public sealed class StatementTable<TRecord> : StatementTable
     private void Follow(IFollower<TRecord> follower)
     {
         followers.Add(follower);
-        foreach (var statement in statements.Values)
+        foreach (var statement in All)
         {
             follower.Add(statement);
         }
@@ -283,21 +394,61 @@ public sealed class StatementTable<TRecord> : StatementTable
     private void Add(Held<TRecord> held)
     {
         statements.Add(held.Wire, held);
-        foreach (var follower in followers)
+        ordered.Add(held);
+        held.Arrival = core.NextArrival();
+        Charge(held, Budgets.Cost(held.Wire));
+        if (!held.IsRetired)
         {
-            follower.Add(held);
+            retireIndices.Add(held);
+        }
+
+        // A match that is tried at once may build an index, which then has the statement already.
+        for (int i = 0, count = followers.Count; i < count; i++)
+        {
+            followers[i].Add(held);
         }
 
         Changes.Changed();
         Arrived?.Invoke(held);
     }
 
+    private void AddInvisible(Held<TRecord> held)
+    {
+        if (RetiresOwn && invisible.TryAdd(held.Wire, held))
+        {
+            held.Arrival = core.NextArrival();
+            retireIndices.Add(held);
+        }
+    }
+
+    private void Charge(Held<TRecord> held, long bytes)
+    {
+        if (held.Payer is { } payer)
+        {
+            core.Budgets.Charge(payer, bytes);
+        }
+    }
+
+    private IEnumerable<Held<TRecord>> Unretired() => ordered.Where(s => !s.IsRetired).Concat(invisible.Values);
+
+    private void RetireAmong(IEnumerable<Held<TRecord>> candidates, Func<Said<TRecord>, bool> condition) =>
+        core.Retire([.. candidates.Where(s => core.Satisfies(condition, s.Said))], (Action<Held<TRecord>>)Remove);
+
     private void Remove(Held<TRecord> statement)
     {
-        statement.IsRetired = true;
-        if (!KeepsRetired && statements.Remove(statement.Wire))
+        // Two RETIREs of one body may match the same statement.
+        if (statement.IsRetired)
         {
-            core.Budgets.Refund(statement.Wire);
+            return;
+        }
+
+        statement.IsRetired = true;
+        retireIndices.Remove(statement);
+        core.JoinQuotas.Refund(statement);
+        if (!invisible.Remove(statement.Wire) && !KeepsRetired && statements.Remove(statement.Wire))
+        {
+            ordered.Remove(statement);
+            Charge(statement, -Budgets.Cost(statement.Wire));
             foreach (var follower in followers)
             {
                 follower.Remove(statement);
@@ -319,7 +470,7 @@ public sealed class StatementTable<TRecord> : StatementTable
     }
 
     // The issuers of a quorum say the same bytes at about the same time: they are read once, and held as one record.
-    private bool TryRead(WireStatement statement, [NotNullWhen(true)] out TRecord? record)
+    private bool TryRead(WireStatement statement, [NotNullWhen(true)] out TRecord? record, bool isStored = false)
     {
         var bytes = statement.Record.Span;
         recent ??= new (WireStatement?, TRecord)[RecentRecords];
@@ -330,13 +481,14 @@ public sealed class StatementTable<TRecord> : StatementTable
             return true;
         }
 
-        var reader = new WireReader(bytes, core.Principals);
+        var reader = new WireReader(bytes, core.Principals) { IsStored = isStored };
         if (!format.TryRead(ref reader, out record) || !reader.Rest.IsEmpty)
         {
             return false;
         }
 
-        if (bytes.Length <= LongestRecent)
+        // A cached record with a Merkle root would keep its content in memory.
+        if (bytes.Length <= LongestRecent && !isStored && !ChunkStore.MayContainRoot(bytes))
         {
             known = (statement, record);
         }

@@ -11,13 +11,17 @@ namespace Mommie.Runtime.Nodes.Matching;
 public sealed class Thresholds<TKey> : Waiting
     where TKey : notnull
 {
-    private readonly Dictionary<TKey, PriorityQueue<(Match Match, int Ticket), long>> waiting = [];
-    private readonly NodeCore core;
+    private const int MinSweep = 16;
+
+    private readonly Dictionary<TKey, PriorityQueue<(Match Match, int Ticket), (long Rank, long Order)>> waiting = [];
+    private readonly List<(Match Match, int Ticket, (long, long) Priority)> woken = [];
     private readonly Func<TKey, long> bound;
     private readonly Func<long, long, bool> holds;
     private readonly bool isLargestFirst;
     private readonly Func<ValueMap<TKey, long>>? bounds;
     private ValueMap<TKey, long>? seen;
+    private long added;
+    private int addsUntilSweep = MinSweep;
 
     /// <summary>Waits for the bound of a condition.</summary>
     /// <param name="core">The node.</param>
@@ -32,9 +36,8 @@ public sealed class Thresholds<TKey> : Waiting
         bool isLargestFirst,
         params ReadOnlySpan<Waits> changes
     )
-        : base(core)
+        : base(core, isPermanent: true)
     {
-        this.core = core;
         this.bound = bound;
         this.holds = holds;
         this.isLargestFirst = isLargestFirst;
@@ -66,21 +69,31 @@ public sealed class Thresholds<TKey> : Waiting
     public void Add(Match match, TKey key, long number)
     {
         ArgumentNullException.ThrowIfNull(match);
+        if (!Core.ReplaysFormat2 && --addsUntilSweep < 0)
+        {
+            SweepAll();
+        }
+
         if (!waiting.TryGetValue(key, out var queue))
         {
             waiting[key] = queue = new();
         }
 
-        // Who waits elsewhere too leaves its place here behind when it is woken there.
-        if (queue.Count >= 16 && queue.Count == queue.EnsureCapacity(0))
+        // In old logs the heap's history orders equal numbers, so a replay sweeps when the original run did.
+        if (Core.ReplaysFormat2 && queue.Count >= MinSweep && queue.Count == queue.EnsureCapacity(0))
         {
-            var left = queue.UnorderedItems.Where(w => w.Element.Match.Ticket == w.Element.Ticket).ToList();
-            queue.Clear();
-            queue.EnsureCapacity(2 * left.Count);
-            queue.EnqueueRange(left);
+            Sweep(queue);
         }
 
-        queue.Enqueue((match, match.Ticket), isLargestFirst ? ~number : number);
+        var order = Core.ReplaysFormat2 ? 0 : ++added;
+        queue.Enqueue((match, match.Enlist()), (isLargestFirst ? ~number : number, order));
+    }
+
+    internal override void Clear()
+    {
+        base.Clear();
+        waiting.Clear();
+        (seen, addsUntilSweep) = (null, MinSweep);
     }
 
     private protected override void WakeAll()
@@ -97,9 +110,45 @@ public sealed class Thresholds<TKey> : Waiting
         {
             Wake(changed, queue);
         }
+
+        if (!Core.ReplaysFormat2)
+        {
+            // The order of the keys depends on which have been swept.
+            woken.Sort((a, b) => a.Priority.CompareTo(b.Priority));
+        }
+
+        foreach (var (match, ticket, _) in woken)
+        {
+            Consider(match, ticket);
+        }
+
+        woken.Clear();
     }
 
-    private void Wake(TKey key, PriorityQueue<(Match Match, int Ticket), long> queue)
+    // Drops stale places, and the keys at which nothing waits any more.
+    private void SweepAll()
+    {
+        addsUntilSweep = MinSweep;
+        foreach (var (key, queue) in waiting)
+        {
+            Sweep(queue);
+            addsUntilSweep += queue.Count;
+            if (queue.Count == 0)
+            {
+                waiting.Remove(key);
+            }
+        }
+    }
+
+    private void Sweep(PriorityQueue<(Match Match, int Ticket), (long Rank, long Order)> queue)
+    {
+        var left = queue.UnorderedItems.Where(w => !Core.IsStale(w.Element.Match, w.Element.Ticket)).ToList();
+        queue.Clear();
+        queue.EnsureCapacity(2 * left.Count);
+        queue.EnqueueRange(left);
+    }
+
+    private void Wake(TKey key, PriorityQueue<(Match Match, int Ticket), (long Rank, long Order)> queue)
     {
         if (queue.Count == 0)
         {
@@ -107,13 +156,14 @@ public sealed class Thresholds<TKey> : Waiting
         }
 
         // A bound without a value ends every delay that depends on it.
-        var hasValue = core.TryValue(bound, key, out var now);
+        var hasValue = Core.TryValue(bound, key, out var now);
         while (
-            queue.TryPeek(out var next, out var number) && (!hasValue || holds(isLargestFirst ? ~number : number, now))
+            queue.TryPeek(out var next, out var priority)
+            && (!hasValue || holds(isLargestFirst ? ~priority.Rank : priority.Rank, now))
         )
         {
             queue.Dequeue();
-            Consider(next.Match, next.Ticket);
+            woken.Add((next.Match, next.Ticket, priority));
         }
     }
 }

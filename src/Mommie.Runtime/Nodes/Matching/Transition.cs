@@ -20,11 +20,16 @@ public abstract class TransitionState
     /// <summary>Its line in the program.</summary>
     public int Line { get; }
 
+    /// <summary>Whether it has EVERY: an instance is never marked as fired, and its timer restarts when it fires.</summary>
+    public bool IsPeriodic { get; init; }
+
     internal NodeCore Core { get; }
 
     internal bool IsDelayed { get; }
 
     internal abstract void ClearSkipped();
+
+    internal abstract void ForgetDeadlines();
 }
 
 /// <summary>What the matches of one transition share, with the instances that have fired.</summary>
@@ -42,6 +47,18 @@ public sealed class Transition<TInstance>(NodeCore core, string name, int line, 
 
     /// <summary>The instances of the match being fired that were undone in the present state; null if there are none.</summary>
     internal HashSet<TInstance>? Skipped { get; set; }
+
+    /// <summary>While matches are being rebuilt: the deadlines that their instances had. Otherwise null.</summary>
+    internal Dictionary<TInstance, TimeSpan>? Deadlines { get; private set; }
+
+    // Several matches may share an instance. It fires at the earliest of their deadlines.
+    internal void KeepDeadline(TInstance instance, TimeSpan due)
+    {
+        Deadlines ??= [];
+        Deadlines[instance] = Deadlines.TryGetValue(instance, out var other) && other < due ? other : due;
+    }
+
+    internal override void ForgetDeadlines() => Deadlines = null;
 
     internal override void ClearSkipped() => Skipped = null;
 }

@@ -6,21 +6,32 @@ namespace Mommie.Runtime.Nodes.Matching;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class Waiting
 {
-    private readonly NodeCore core;
     private bool isChanged;
 
-    private protected Waiting(NodeCore core) => this.core = core;
+    private protected Waiting(NodeCore core, bool isPermanent)
+    {
+        Core = core;
+        if (isPermanent)
+        {
+            core.Register(this);
+        }
+    }
+
+    private protected NodeCore Core { get; }
 
     internal void Mark()
     {
         if (!isChanged)
         {
             isChanged = true;
-            core.HasChanged(this);
+            Core.HasChanged(this);
         }
     }
 
     internal void Unmark() => isChanged = false;
+
+    /// <summary>Returns to the state of a new list.</summary>
+    internal virtual void Clear() => Unmark();
 
     internal void Wake()
     {
@@ -35,7 +46,7 @@ public abstract class Waiting
     {
         if (match.Ticket == ticket)
         {
-            core.Consider(match);
+            Core.Consider(match);
         }
     }
 }
@@ -44,14 +55,23 @@ public abstract class Waiting
 /// Matches that wait for one thing to change: a variable that a condition reads, the statements of a type, the issuers that
 /// agree on a record.
 /// </summary>
-/// <param name="core">The node.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Waits(NodeCore core) : Waiting(core)
+public sealed class Waits : Waiting
 {
+    private const int MinSweep = 16;
+
     // Each group of statements has one of these for as long as it is held, and mostly nobody waits there.
     private Waiting[] followers = [];
     private List<(Match Match, int Ticket)>? waiting;
-    private int sweepAt = 16;
+    private int sweepAt = MinSweep;
+
+    /// <summary>Makes a list that lasts as long as its node.</summary>
+    /// <param name="core">The node.</param>
+    public Waits(NodeCore core)
+        : this(core, isPermanent: true) { }
+
+    private Waits(NodeCore core, bool isPermanent)
+        : base(core, isPermanent) { }
 
     /// <summary>What the matches wait for has changed: they are tried again before anything else fires.</summary>
     public void Changed()
@@ -67,6 +87,14 @@ public sealed class Waits(NodeCore core) : Waiting(core)
         }
     }
 
+    internal static Waits OfGroup(NodeCore core) => new(core, isPermanent: false);
+
+    internal override void Clear()
+    {
+        base.Clear();
+        (waiting, sweepAt) = (null, MinSweep);
+    }
+
     internal void Follow(Waiting follower) => followers = [.. followers, follower];
 
     internal void Add(Match match)
@@ -74,11 +102,11 @@ public sealed class Waits(NodeCore core) : Waiting(core)
         waiting ??= new(1);
         if (waiting.Count >= sweepAt)
         {
-            waiting.RemoveAll(w => w.Match.Ticket != w.Ticket);
-            sweepAt = Math.Max(16, 2 * waiting.Count);
+            waiting.RemoveAll(w => Core.IsStale(w.Match, w.Ticket));
+            sweepAt = Math.Max(MinSweep, 2 * waiting.Count);
         }
 
-        waiting.Add((match, match.Ticket));
+        waiting.Add((match, match.Enlist()));
     }
 
     private protected override void WakeAll()

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
 
 namespace Mommie.Runtime.Wire.Kinds;
 
@@ -15,7 +16,11 @@ internal sealed class OpaqueFormat<T>(
     // One value comes in a record of each phase of a protocol: it is read once, and held once. Any thread may replace an entry.
     private readonly Tuple<byte[], T>?[] recent = new Tuple<byte[], T>?[RecentValues];
 
-    public override void Write(WireWriter writer, T value) => writer.WriteBlock(write(value).Span);
+    // Stored values that this version of the application would write differently. Their identity is their original bytes.
+    private ConditionalWeakTable<T, byte[]>? originals;
+
+    public override void Write(WireWriter writer, T value) =>
+        writer.WriteBlock(originals?.TryGetValue(value, out var original) == true ? original : write(value).Span);
 
     public override bool TryRead(ref WireReader reader, [MaybeNullWhen(false)] out T value)
     {
@@ -43,6 +48,12 @@ internal sealed class OpaqueFormat<T>(
             if (value is not null && write(value).Span.SequenceEqual(bytes))
             {
                 Volatile.Write(ref place, bytes.Length <= LongestRecent ? new(bytes.ToArray(), value) : null);
+                return true;
+            }
+
+            if (value is not null && reader.IsStored)
+            {
+                LazyInitializer.EnsureInitialized(ref originals).AddOrUpdate(value, bytes.ToArray());
                 return true;
             }
         }

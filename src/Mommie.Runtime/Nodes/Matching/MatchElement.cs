@@ -1,0 +1,25 @@
+using System.ComponentModel;
+
+namespace Mommie.Runtime.Nodes.Matching;
+
+/// <summary>What a match is made of: a statement, a group of agreeing statements, or a call.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public abstract class MatchElement
+{
+    private protected MatchElement() { }
+
+    /// <summary>Whether it was retired or taken, so that its matches cannot fire.</summary>
+    internal abstract bool IsGone { get; }
+
+    /// <summary>The principals that can pay for a join with it; empty if the node made it itself.</summary>
+    internal virtual IEnumerable<Principal> Payers => [];
+
+    /// <summary>Its position in an <see cref="ArrivalOrder{TElement}"/>.</summary>
+    internal int Slot { get; set; }
+
+    /// <summary>The joins with it that have been charged to a quota. Some may have been refunded since.</summary>
+    internal List<Match>? ChargedJoins { get; set; }
+
+    /// <summary>Whether a join with it was dropped for lack of quota.</summary>
+    internal bool HasCutJoins { get; set; }
+}
