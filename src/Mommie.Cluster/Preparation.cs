@@ -158,6 +158,7 @@ internal static class Preparation
             ),
             Batching = Some(plan.Batching.Select(l => new PlanBatching(l.Record, l.From, l.To, l.Count, l.Delay))),
             Digests = Some(plan.Digests.Select(d => new PlanDigest(d.Record, d.Field, d.Content, d.Hash))),
+            Chunking = Some(plan.Chunking.Select(t => new PlanChunking(t.TypeName, t.TreeHash, t.IsComputed))),
         };
 
     // A plan does not speak of what the deployment does not have.

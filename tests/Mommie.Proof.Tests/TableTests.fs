@@ -377,6 +377,14 @@ let batched =
                + "[Batching]\n* -> * : 64 / 1ms;\n") with
             Codes = [ "AUTHENTIC"; "BIND" ]
         }
+        { row "Chunked(SHA-256)" plainProgram (hmac + "[References]\nOp : Chunked(SHA-256);\n") with
+            Assumes = [ "SHA-256 is collision resistant"; "DURABLE" ]
+        }
+        { row "Chunked(SHA-1)" plainProgram (hmac + "[References]\nResult : Chunked(SHA-1);\n") with
+            Codes = [ "MERGE"; "REFERENCE" ]
+            Guilty = [ "REFERENCE", "Result : Chunked(SHA-1);" ]
+            Words = [ "REFERENCE", [ "SHA-1 is not collision resistant" ] ]
+        }
         { row "Digest(SHA-256)" plainProgram (hmac + "[References]\nOrder.m : Digest(SHA-256);\n") with
             Assumes = [ "SHA-256 is collision resistant"; "DURABLE" ]
         }

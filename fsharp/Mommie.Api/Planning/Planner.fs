@@ -142,6 +142,14 @@ type Planner =
                         Count = l.Count
                         Delay = Option.toNullable l.Delay
                     })
+            Chunking =
+                plan.Chunking
+                |> Convert.list (fun t ->
+                    {
+                        TypeName = t.TypeName
+                        TreeHash = t.TreeHash
+                        IsComputed = t.IsComputed
+                    })
             Digests =
                 plan.Digests
                 |> Convert.list (fun r ->

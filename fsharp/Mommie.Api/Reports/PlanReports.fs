@@ -106,6 +106,15 @@ type PlannedDigest =
         Hash: string
     }
 
+/// A TYPE whose large values are sent as Merkle roots and chunks.
+type PlannedChunking =
+    {
+        TypeName: string
+        TreeHash: string
+        /// Whether an EXTERN returns its values.
+        IsComputed: bool
+    }
+
 /// A channel that authenticates each of `From` to each of `To`.
 type PlannedChannel =
     {
@@ -155,6 +164,7 @@ type ResolvedPlan =
         Dissemination: IReadOnlyList<PlannedDissemination>
         Batching: IReadOnlyList<PlannedBatching>
         Digests: IReadOnlyList<PlannedDigest>
+        Chunking: IReadOnlyList<PlannedChunking>
     }
 
 /// What was found out about a deployment that is to run.

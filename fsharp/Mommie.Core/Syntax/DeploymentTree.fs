@@ -90,6 +90,8 @@ type Entry =
     | NonRepudiation of Arrow * MechanismUse list * Span
     /// [References] `Order.m : Digest(SHA-256);`
     | Reference of record: Name * field: Name * ReferenceKind * Span
+    /// [References] `AppState : Chunked(SHA-256);`
+    | Chunked of opaque: Name * hash: Name * Span
     /// [Dissemination]
     | Dissemination of Arrow * Stage list * Span
     /// [Batching] `PRIMARY -> R : 64 / 1ms`

@@ -45,6 +45,7 @@ let entrySpan (e: Entry) : Span =
     | Authentication(_, _, s)
     | NonRepudiation(_, _, s)
     | Reference(_, _, _, s)
+    | Chunked(_, _, s)
     | Dissemination(_, _, s)
     | Batching(_, _, _, s) -> s
 
@@ -59,7 +60,8 @@ let arrowTextOf (e: Entry) : string =
     | Constant _
     | Principal _
     | Timeout _
-    | Reference _ -> ""
+    | Reference _
+    | Chunked _ -> ""
 
 /// Which end of a section a line goes to. The first line that matches wins: a line that must win goes first, one that only
 /// fills a gap goes last.

@@ -184,7 +184,8 @@ let private candidates
         match entry with
         | Some(Authentication(arrow, uses, _)) -> stronger arrow uses false
         | Some(NonRepudiation(arrow, uses, _)) -> stronger arrow uses true
-        | Some(Reference(_, _, ReferenceKind.Digest hash, _)) ->
+        | Some(Reference(_, _, ReferenceKind.Digest hash, _))
+        | Some(Chunked(_, hash, _)) ->
             [
                 {
                     Title = "write `SHA-256` in the place of `" + hash.Text + "`"

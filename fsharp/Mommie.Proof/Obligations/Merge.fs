@@ -276,7 +276,7 @@ let private records (ctx: Context) (site: Site) (digests: Reference list) (batch
                             note
                                 "The two look the same to whoever counts: a quorum is reached for a record that too few have said."
                         ]
-                    Mend = Some("Write Digest(SHA-256), or Nested.")
+                    Mend = weak |> Option.map References.strongerHash
                 }
     }
 

@@ -81,51 +81,24 @@ let cite (ctx: Context) (site: Site) : Obligation list =
                     }
         })
 
-// The record types that a value of a type can hold, through all its fields.
-let private reachable (program: Program) (record: string) =
-    let rec types (t: Type) =
-        match t with
-        | TRecord r
-        | TPart(r, _) -> [ r ]
-        | TSet t
-        | TSeq t
-        | TOption t -> types t
-        | TMap(k, v) -> types k @ types v
-        | TTuple ts -> List.collect types ts
-        | TBool
-        | TInt
-        | TString
-        | TPrincipal
-        | TRole _
-        | TEnum _
-        | TOpaque _
-        | TBottom -> []
-
-    let rec go (seen: Set<string>) (rest: string list) =
-        match rest with
-        | [] -> seen
-        | r :: rest when Set.contains r seen -> go seen rest
-        | r :: rest ->
-            let next =
-                program.Records
-                |> List.filter (fun x -> x.Name = r)
-                |> List.collect (fun x -> x.Fields |> List.collect (fun f -> types f.Type))
-
-            go (Set.add r seen) (next @ rest)
-
-    go Set.empty [ record ]
-
-/// The fields that a record carries as digests, through all its fields.
+/// The fields that a record carries as digests or Merkle roots, through all its fields.
 let digestsOf (ctx: Context) (record: string) : Reference list =
-    ctx.Deployment.Digests
-    |> List.filter (fun d -> Set.contains d.Record (reachable ctx.Program record))
+    ctx.Deployment.Digests @ List.collect _.Occurrences ctx.Deployment.ChunkedTypes
+    |> List.filter (fun d -> List.contains (TRecord d.Record) (Chunking.contained ctx.Program [ TRecord record ]))
+
+/// The fix for a reference whose hash has collisions.
+let strongerHash (d: Reference) : string =
+    if d.Form = "Digest" then
+        "Write Digest(SHA-256), or Nested."
+    else
+        $"Write {d.Form}(SHA-256), or remove the line."
 
 /// That equal digests mean equal records, for every field that a site's record carries as a digest.
 let private injective (ctx: Context) (site: Site) : Obligation list =
     digestsOf ctx site.Record
     |> List.map (fun d ->
         let resistant = Map.tryFind d.Hash hashes = Some true
-        let about = d.Record + "." + d.Field + " Digest(" + d.Hash + ")"
+        let about = d.Record + "." + d.Field + " " + d.Form + "(" + d.Hash + ")"
         let claim = "equal digests of " + d.Record + "." + d.Field + " mean equal records"
         let same = Same("one.content", "other.content")
 
@@ -179,7 +152,7 @@ let private injective (ctx: Context) (site: Site) : Obligation list =
                                 + " to be about that one."
                                 |> note
                             ]
-                        Mend = Some("Write Digest(SHA-256), or Nested.")
+                        Mend = Some(strongerHash d)
                     }
         })
 
@@ -213,7 +186,7 @@ let private available
     (dimensions: Dimension list)
     (explain: string -> (Scene -> Attack))
     : Obligation =
-    let about = d.Record + "." + d.Field + " Digest(" + d.Hash + ")"
+    let about = d.Record + "." + d.Field + " " + d.Form + "(" + d.Hash + ")"
 
     let keeper: Part =
         { noPart with

@@ -62,6 +62,10 @@ public sealed record Plan
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<PlanDigest>? Digests { get; init; }
 
+    /// <summary>TYPEs whose large values are sent as Merkle roots and chunks. Null: none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<PlanChunking>? Chunking { get; init; }
+
     /// <summary>The SHA-256, in hexadecimal, of the backup that the application starts from. Null: it starts empty.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Backup { get; init; }

@@ -95,9 +95,9 @@ let complete
         |> List.distinct
         |> List.map (item NameKind.Mechanism "")
 
-    let hashes =
-        Mommie.Proof.Mechanisms.hashes
-        |> Seq.map (string >> sprintf "Digest(%s)" >> item NameKind.Mechanism "")
+    let hashes (form: string) =
+        Map.keys Mommie.Proof.Mechanisms.hashes
+        |> Seq.map (sprintf "%s(%s)" form >> item NameKind.Mechanism "")
         |> List.ofSeq
 
     let behindColon = before.Contains ':'
@@ -131,7 +131,8 @@ let complete
             [ "OPTIMISTIC(QUORUM)"; "FLOOD"; "PULL" ]
             |> List.map (item NameKind.Mechanism "")
         | SectionKind.Batching, true -> []
-        | SectionKind.References, true -> item NameKind.Mechanism "" "Nested" :: hashes
+        | SectionKind.References, true when not (before.Contains '.') -> hashes "Chunked"
+        | SectionKind.References, true -> item NameKind.Mechanism "" "Nested" :: hashes "Digest"
         | SectionKind.References, false ->
             let record = before.Trim().Split('.')[0]
 
@@ -142,7 +143,7 @@ let complete
                     r.Fields
                     |> List.map (fun f -> item NameKind.Field (Mommie.Core.Model.Types.show f.Type) f.Name))
             else
-                records
+                records @ List.map (item NameKind.OpaqueType "") program.OpaqueTypes
         | _, false ->
             let isFirst =
                 String.IsNullOrWhiteSpace(before.TrimEnd(Seq.toArray before |> Array.filter Texts.isLetter))

@@ -151,6 +151,7 @@ let private entry (e: Entry) : Symbol list =
     | Authentication _
     | NonRepudiation _
     | Reference _
+    | Chunked _
     | Dissemination _
     | Batching _ -> []
 

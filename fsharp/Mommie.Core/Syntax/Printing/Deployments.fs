@@ -73,6 +73,7 @@ let private entry (e: Entry) : Doc =
     | NonRepudiation(a, ms, _) -> Concat [ arrow a; uses ms; Text ";" ]
     | Reference(r, f, ReferenceKind.Nested, _) -> Text(r.Text + "." + f.Text + " : Nested;")
     | Reference(r, f, ReferenceKind.Digest h, _) -> Text(r.Text + "." + f.Text + " : Digest(" + h.Text + ");")
+    | Chunked(opaque, hash, _) -> Text $"{opaque.Text} : Chunked({hash.Text});"
     | Dissemination(a, stages, _) ->
         Group(
             Concat

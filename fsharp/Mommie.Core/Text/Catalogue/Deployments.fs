@@ -111,7 +111,8 @@ let entries: CatalogueEntry list =
         entry
             "MOM3017"
             "invalid reference field"
-            "[References] lists fields that can be sent as digests. Bool, Int, enum and principal fields cannot."
+            "[References] lists fields that can be sent as digests. Bool, Int, enum and principal fields cannot. Only an \
+             opaque TYPE can be Chunked."
             "[References]\nOrder.seqNo : Digest(SHA-256);"
             "deployment.md, References"
         entry

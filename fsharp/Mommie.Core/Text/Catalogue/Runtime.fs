@@ -120,4 +120,11 @@ let entries: CatalogueEntry list =
              the statement, or to the trigger with FOR."
             "TRANSITION Flush WHERE batch != {} AFTER linger @@{ batch <- {}; @@}"
             "simulation.md, Warnings"
+        entry
+            "MOM6040"
+            "backup is not final"
+            "The service that was backed up went on accepting writes, and the restored one lacks them. To move a \
+             running service, use `mommie backup --final`."
+            "mommie keys RaftService.mommie --deployment raft.deploy --restore monday.backup -o keys"
+            "commands.md, keys"
     ]

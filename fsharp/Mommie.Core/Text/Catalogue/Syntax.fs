@@ -217,7 +217,7 @@ let private deployments =
             "[Timeouts]\nd = 250 hours;"
             "MOM1074",
             "invalid value for this section",
-            "[Channels] accepts TLS or VPN. [References] accepts Nested or Digest(hash).",
+            "[Channels] accepts TLS or VPN. [References] accepts Nested or Digest(hash) for a field, and Chunked(hash) for a TYPE.",
             "[Channels]\na -> b : SSL"
         ]
 

@@ -108,6 +108,7 @@ type Plan =
         Dissemination: PlanStages list
         Batching: PlanBatches list
         Digests: PlanDigest list
+        Chunking: ChunkedType list
     }
 
 /// How long a stage lasts that says nothing of it, in microseconds.
@@ -242,6 +243,9 @@ let unsupported (isSimulated: bool) (program: Program) (builtIn: Catalogue) (d: 
         for r in d.Digests do
             if not (hashes.Contains r.Hash) then
                 refuse r.Span ("`" + r.Record + "." + r.Field + "` is sent as a " + r.Hash + " digest") "Name SHA-256."
+        for t in d.ChunkedTypes do
+            if t.TreeHash <> "SHA-256" then
+                refuse t.Place $"`{t.TypeName}` is chunked with {t.TreeHash}" "Name SHA-256."
     ]
 
 /// A value of a type, to show what a line looks like.
@@ -501,6 +505,7 @@ let plan
                             Delay = batch.Delay
                         }
             ]
+        Chunking = d.ChunkedTypes |> List.distinctBy _.TypeName |> List.sortBy _.TypeName
         Digests =
             [
                 for r in d.Digests do

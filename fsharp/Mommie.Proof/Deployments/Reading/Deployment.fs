@@ -144,8 +144,22 @@ type Reference =
     {
         Record: string
         Field: string
+        /// `Digest`, or `Chunked` if Merkle roots stand for the values of a TYPE in it
+        Form: string
         Hash: string
         Span: Span
+    }
+
+/// An opaque TYPE whose large values are carried as Merkle roots.
+type ChunkedType =
+    {
+        TypeName: string
+        TreeHash: string
+        /// whether an EXTERN returns its values
+        IsComputed: bool
+        /// the fields that hold its values
+        Occurrences: Reference list
+        Place: Span
     }
 
 /// The whole deployment.
@@ -163,6 +177,7 @@ type Deployment =
         Dissemination: (Line * Stage list) list
         Batching: (Line * Batch) list
         Digests: Reference list
+        ChunkedTypes: ChunkedType list
         /// where the first line of a section of that kind stands, for findings about what is missing
         Headers: Map<string, Span>
         File: string

@@ -359,24 +359,23 @@ let resolve
                 | Some(Some _) ->
                     match kind with
                     | ReferenceKind.Nested -> None
-                    | ReferenceKind.Digest h when Map.containsKey h.Text hashes ->
+                    | ReferenceKind.Digest h when Chunking.isHash scope h ->
                         Some
                             {
                                 Record = record.Text
                                 Field = field.Text
+                                Form = "Digest"
                                 Hash = h.Text
                                 Span = span
                             }
-                    | ReferenceKind.Digest h ->
-                        scope.Error(
-                            "MOM3016",
-                            h.Span,
-                            "`" + h.Text + "` is no hash function that the tool knows",
-                            "Name one of " + quoted (hashes |> Map.toSeq |> Seq.map fst) + "."
-                        )
-
-                        None
+                    | ReferenceKind.Digest _ -> None
                 | None -> None
+            | _ -> None)
+
+    let chunkedTypes =
+        entriesOf SectionKind.References
+        |> List.choose (function
+            | Chunked(name, hash, span) -> Chunking.resolve scope program name hash span
             | _ -> None)
 
     timeouts scope program (entriesOf SectionKind.Timeouts) file
@@ -430,6 +429,7 @@ let resolve
             Dissemination = arrange "Dissemination" dissemination
             Batching = arrange "Batching" batching
             Digests = digests
+            ChunkedTypes = chunkedTypes
             Headers =
                 tree.Sections
                 |> List.rev

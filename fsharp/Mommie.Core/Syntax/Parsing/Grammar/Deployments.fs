@@ -202,18 +202,28 @@ let private authentication: P<Entry> =
 let private nonRepudiation: P<Entry> =
     withSpan (arrow .>>. mechanisms) (fun ((arrow, uses), span) -> NonRepudiation(arrow, uses, span))
 
-let private reference: P<Entry> =
+let private hashFunction: P<Name> =
+    between (token '(') (token ')') (mechanismName <?> "a hash function")
+
+let private fieldReference: P<Entry> =
     let kind: P<ReferenceKind> =
         choiceOfWords [ "Nested"; "Digest" ]
         >>= fun word ->
             if word = "Nested" then
                 preturn ReferenceKind.Nested
             else
-                between (token '(') (token ')') (mechanismName <?> "a hash function")
-                |>> ReferenceKind.Digest
+                hashFunction |>> ReferenceKind.Digest
 
     withSpan (tuple3 (name .>> token '.') name (token ':' >>. kind) .>> semicolon) (fun ((record, field, kind), span) ->
         Reference(record, field, kind, span))
+
+let private chunked: P<Entry> =
+    let hash: P<Name> = token ':' >>. choiceOfWords [ "Chunked" ] >>. hashFunction
+
+    withSpan (name .>>. hash .>> semicolon) (fun ((opaque, hash), span) -> Chunked(opaque, hash, span))
+
+let private reference: P<Entry> =
+    fun s -> if peekAt s 1 = ':' then chunked s else fieldReference s
 
 let private stages: P<Stage list> =
     let stage =
