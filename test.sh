@@ -44,10 +44,11 @@ for argument in "$@"; do
     esac
 done
 
-passed=0 failed=0 skipped=0 ticker='' background=''
+passed=0 failed=0 skipped=0 ticker=''
+declare -A background=()
 scratch=$(mktemp -d) || exit 70
 log=$scratch/log failures=$scratch/failures skips=$scratch/skips
-trap 'kill $ticker $background 2>/dev/null; rm -rf "$scratch"' EXIT
+trap 'kill $ticker "${background[@]}" 2>/dev/null; rm -rf "$scratch"' EXIT
 
 fail() {
     echo "FAILED: $1" | tee -a "$failures"
@@ -99,13 +100,39 @@ build() {
     fail "$1 does not build"
 }
 
+# start_background JOB COMMAND...: runs COMMAND at low priority, on whatever CPU time the foreground leaves.
+start_background() {
+    local job=$1
+    shift
+    nice "$@" </dev/null >"$scratch/$job.out" 2>&1 &
+    background[$job]=$!
+}
+
+# collect JOB: waits for the job, leaves its output in $log and returns its status.
+collect() {
+    local status
+    wait "${background[$1]}"
+    status=$?
+    unset "background[$1]"
+    mv "$scratch/$1.out" "$log"
+    return "$status"
+}
+
+# The F# projects compile one after another, which leaves a core free.
+start_static_checks() {
+    short_lived start_background fantomas dotnet fantomas --check fsharp tests
+    short_lived start_background csharpier dotnet csharpier check .
+    start_background lint scripts/lint.sh
+}
+
 check_formatting() {
-    short_lived dotnet fantomas --check fsharp tests || fail "F# formatting; fix it with 'dotnet fantomas fsharp tests'"
-    short_lived dotnet csharpier check . || fail "C# formatting; fix it with 'dotnet csharpier format .'"
+    collect fantomas || { cat "$log"; fail "F# formatting; fix it with 'dotnet fantomas fsharp tests'"; }
+    collect csharpier || { cat "$log"; fail "C# formatting; fix it with 'dotnet csharpier format .'"; }
 }
 
 lint() {
-    scripts/lint.sh 2>&1 | tee "$log" || fail "lint; scripts/lint.sh repeats the findings"
+    collect lint || fail "lint; scripts/lint.sh repeats the findings"
+    cat "$log"
     sed -n 's/^skipped //p' "$log" >>"$skips"
 }
 
@@ -139,18 +166,14 @@ runner_of() { echo "tests/$1/bin/Release/net10.0/$1"; }
 
 # Two projects mostly wait for timers, so a CPU-bound one runs beside them at low priority.
 waiting_projects='KeyValueStore|Hosting' background_project=Mommie.Checking.Tests
-start_background_project() {
-    nice "$(runner_of $background_project)" --progress off --no-ansi </dev/null >"$scratch/background" 2>&1 &
-    background=$!
-}
 
 run_tests() {
     local name=$1 runner status ran discovered
     runner=$(runner_of "$name")
-    if [ -n "$background" ] && [ "$name" = $background_project ]; then
-        wait "$background"
-        status=$? background=''
-        tee "$log" <"$scratch/background" | hide_skipped
+    if [ -n "${background[$name]:-}" ]; then
+        collect "$name"
+        status=$?
+        hide_skipped <"$log"
     else
         "$runner" --progress off --no-ansi ${runner_options[@]+"${runner_options[@]}"} </dev/null 2>&1 | tee "$log" | hide_skipped
         status=${PIPESTATUS[0]}
@@ -179,8 +202,7 @@ main() {
 
     if [ -z "$only" ]; then
         step Restore restore || return
-        step Formatting check_formatting
-        step Lint lint
+        start_static_checks
         step Build build Mommie.sln || return
     else
         for project in $projects; do
@@ -193,7 +215,7 @@ main() {
         export DOTNET_TieredPGO=0 DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_EnableWriteXorExecute=0
 
     if [ -z "$only" ] && [ "${MOMMIE_LONG:-}" != 1 ]; then
-        start_background_project
+        start_background $background_project "$(runner_of $background_project)" --progress off --no-ansi
         projects=$(grep -E "$waiting_projects" <<<"$projects"; grep -vE "$waiting_projects" <<<"$projects")
     fi
 
@@ -203,6 +225,11 @@ main() {
         index=$((index + 1))
         step "$name ($index of $total)" run_tests "$name"
     done
+
+    if [ -z "$only" ]; then
+        step Formatting check_formatting
+        step Lint lint
+    fi
 }
 
 main
