@@ -139,12 +139,10 @@ public sealed class NodeDirectory : IDisposable
             return false;
         }
 
-        LogFile? storage = null;
         try
         {
-            storage = new(file);
             var owner = new LogOwner(Plan.ProgramHash, Plan.DeploymentHash, Plan.Epoch, Name);
-            if (StatementLog.Open(storage, owner, !isUsed, out var opened, out error))
+            if (StatementLog.Open(new LogDirectory(file), owner, !isUsed, out var opened, out error))
             {
                 log = opened;
                 return true;
@@ -155,7 +153,6 @@ public sealed class NodeDirectory : IDisposable
             error = $"{file} cannot be used: {e.Message}";
         }
 
-        storage?.Dispose();
         return false;
     }
 

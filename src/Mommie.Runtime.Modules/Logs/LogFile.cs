@@ -12,6 +12,9 @@ public sealed class LogFile : ILogStorage
     /// <exception cref="IOException">Another process has it open, or it cannot be locked or written.</exception>
     /// <exception cref="UnauthorizedAccessException">The user may not write it.</exception>
     public LogFile(string path)
+        : this(path, syncsDirectory: true) { }
+
+    internal LogFile(string path, bool syncsDirectory)
     {
         Name = path;
         file = Disk.OpenPrivate(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
@@ -19,7 +22,10 @@ public sealed class LogFile : ILogStorage
         try
         {
             Disk.Lock(Handle, path);
-            Disk.SyncDirectory(Path.GetDirectoryName(file.Name)!);
+            if (syncsDirectory)
+            {
+                Disk.SyncDirectory(Path.GetDirectoryName(file.Name)!);
+            }
         }
         catch
         {

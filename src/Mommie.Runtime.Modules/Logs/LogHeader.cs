@@ -15,19 +15,26 @@ internal sealed record LogHeader(LogOwner Owner, Guid Incarnation, byte[] Mark)
 {
     public const int MarkSize = 8;
 
-    /// <summary>The version of the format, in the last byte.</summary>
-    private static ReadOnlySpan<byte> Magic => "MOMMIE\0\u0001"u8;
+    // The byte after the magic is the file version.
+    private const byte PlainVersion = 1;
+    private const byte SnapshotVersion = 2;
+
+    private static ReadOnlySpan<byte> Magic => "MOMMIE\0"u8;
 
     private const int GuidSize = 16;
 
     /// <summary>How long a header is at most.</summary>
     public const int MostBytes = 4096;
 
+    /// <summary>Whether the first group is a snapshot, without which the file is invalid.</summary>
+    public bool HasSnapshot { get; init; }
+
     /// <summary>The header as bytes; the last ones are their checksum.</summary>
     public byte[] ToBytes()
     {
         var writer = new ByteWriter();
         writer.Bytes(Magic);
+        writer.Bytes([HasSnapshot ? SnapshotVersion : PlainVersion]);
         writer.Bytes(Mark);
         writer.Bytes(Incarnation.ToByteArray());
         foreach (var text in (string[])[Owner.Program, Owner.Deployment, Owner.Epoch, Owner.Principal])
@@ -52,6 +59,8 @@ internal sealed record LogHeader(LogOwner Owner, Guid Incarnation, byte[] Mark)
         if (
             !reader.Bytes(Magic.Length, out var magic)
             || !magic.SequenceEqual(Magic)
+            || !reader.Bytes(1, out var version)
+            || version[0] is not (PlainVersion or SnapshotVersion)
             || !reader.Bytes(MarkSize, out var mark)
             || !reader.Bytes(GuidSize, out var incarnation)
         )
@@ -77,14 +86,17 @@ internal sealed record LogHeader(LogOwner Owner, Guid Incarnation, byte[] Mark)
         }
 
         length = reader.Position;
-        return new(new(texts[0], texts[1], texts[2], texts[3]), new(incarnation), mark.ToArray());
+        return new(new(texts[0], texts[1], texts[2], texts[3]), new(incarnation), mark.ToArray())
+        {
+            HasSnapshot = version[0] == SnapshotVersion,
+        };
     }
 
     /// <summary>The version of a file that only a later runtime reads; null for any other file.</summary>
     public static int? NewerVersion(ReadOnlySpan<byte> bytes)
     {
-        var at = Magic.Length - 1;
-        if (bytes.Length <= at || !bytes.StartsWith(Magic[..at]) || bytes[at] <= Magic[at])
+        var at = Magic.Length;
+        if (bytes.Length <= at || !bytes.StartsWith(Magic) || bytes[at] <= SnapshotVersion)
         {
             return null;
         }

@@ -4,32 +4,27 @@ using System.Security.Cryptography;
 namespace Mommie.Runtime.Modules.Logs;
 
 /// <summary>
-/// A log in one file that only grows. Each write is a group, flushed before the next one begins, so only the last group can
+/// A log in one file. Each write is a group, flushed before the next one begins, so only the last group can
 /// be there in part: then nothing depended on it, and it is cut off. A group before the last one that is not whole is damage.
 /// </summary>
-public sealed class StatementLog : IStatementLog
+public sealed partial class StatementLog : IStatementLog
 {
-    private readonly ILogStorage storage;
-    private readonly LogHeader header;
+    private readonly string name;
     private readonly Func<Action, Task> run;
     private readonly Lock writing = new();
     private readonly FlushThread thread = new();
-    private byte[] check;
-    private long end;
+    private volatile LogCursor cursor;
     private bool isRead;
     private bool isOver;
 
-    private StatementLog(ILogStorage storage, LogHeader header, int length, byte[] check, Func<Action, Task>? run)
-    {
-        (this.storage, this.header, this.check, this.run) = (storage, header, check, run ?? thread.Run);
-        end = length;
-    }
+    private StatementLog(LogCursor cursor, Func<Action, Task>? run) =>
+        (this.cursor, name, this.run) = (cursor, cursor.Storage.Name, run ?? thread.Run);
 
     /// <inheritdoc/>
-    public Guid Incarnation => header.Incarnation;
+    public Guid Incarnation => cursor.Header.Incarnation;
 
     /// <inheritdoc/>
-    public long Length => end;
+    public long Length => cursor.End;
 
     /// <summary>Opens a log, or begins one.</summary>
     /// <param name="storage">What it is written on; the log disposes of it.</param>
@@ -73,21 +68,20 @@ public sealed class StatementLog : IStatementLog
                     return false;
                 }
 
-                header = fresh;
-                bytes = header.ToBytes();
-                length = bytes.Length;
-                storage.Cut(0);
-                storage.Write(0, bytes);
+                var start = LogCursor.Create(storage, fresh);
                 storage.Flush();
+                log = new(start, run);
             }
             else if (owner.Difference(header.Owner) is { } difference)
             {
                 error = $"{storage.Name} {difference}";
                 return false;
             }
+            else
+            {
+                log = new(new(storage, header, length, bytes[(length - LogGroup.CheckSize)..length]), run);
+            }
 
-            var check = bytes.AsSpan(length - LogGroup.CheckSize, LogGroup.CheckSize).ToArray();
-            log = new(storage, header, length, check, run);
             error = null;
             return true;
         }
@@ -101,6 +95,14 @@ public sealed class StatementLog : IStatementLog
     /// <inheritdoc/>
     public IEnumerable<ReadOnlyMemory<byte>> Read()
     {
+        if (cursor.Header.HasSnapshot && snapshotEnd == 0)
+        {
+            // It was flushed before the file got its name, so it cannot be a torn write.
+            var snapshot = Next() ?? throw new LogException($"the snapshot in {name} is damaged: {LogDamage.Mend}");
+            snapshotEnd = cursor.End;
+            yield return snapshot;
+        }
+
         while (Next() is { } content)
         {
             yield return content;
@@ -108,8 +110,13 @@ public sealed class StatementLog : IStatementLog
 
         Try(() =>
         {
-            LogDamage.Examine(storage, end, header.Mark);
-            storage.Cut(end);
+            var storage = cursor.Storage;
+            LogDamage.Examine(storage, cursor.End, cursor.Header.Mark);
+            if (!cursor.Header.HasSnapshot || !cursor.IsFollowedByZeros())
+            {
+                storage.Cut(cursor.End);
+            }
+
             // What is whole may still be on its way to the disk, and the node is about to rely on it.
             storage.Flush();
         });
@@ -128,7 +135,16 @@ public sealed class StatementLog : IStatementLog
         {
             isOver = true;
             thread.Dispose();
-            storage.Dispose();
+            cursor.Storage.Dispose();
+            directory?.Dispose();
+        }
+    }
+
+    private void ThrowIfOver()
+    {
+        if (isOver)
+        {
+            throw new LogException($"{name} is closed");
         }
     }
 
@@ -136,32 +152,24 @@ public sealed class StatementLog : IStatementLog
     {
         lock (writing)
         {
-            if (isOver)
-            {
-                throw new LogException($"{storage.Name} is closed");
-            }
-
-            Span<byte> head = stackalloc byte[LogGroup.HeadSize];
-            LogGroup.WriteHead(head, header.Mark, check, content);
+            ThrowIfOver();
             try
             {
-                storage.Write(end, head);
-                storage.Write(end + head.Length, content);
-                storage.Flush();
+                var next = cursor.Append(content);
+                next.Storage.Flush();
+                cursor = next;
             }
             catch (IOException e)
             {
                 isOver = true;
                 Undo();
                 throw new LogException(
-                    $"{storage.Name} cannot be written: {e.Message}. Nothing was said that is not in it: mend the disk, or make "
+                    $"{name} cannot be written: {e.Message}. Nothing was said that is not in it: mend the disk, or make "
                         + "room on it, and start again",
                     e
                 );
             }
 
-            check = LogGroup.CheckOf(head).ToArray();
-            end += head.Length + content.Length;
             Confirm();
         }
     }
@@ -171,7 +179,7 @@ public sealed class StatementLog : IStatementLog
     {
         try
         {
-            storage.Cut(end);
+            cursor.Storage.Cut(cursor.End);
             Confirm();
         }
         catch (IOException)
@@ -185,7 +193,7 @@ public sealed class StatementLog : IStatementLog
     {
         try
         {
-            storage.Write(end, header.Mark);
+            cursor.WriteMarker();
         }
         catch (IOException)
         {
@@ -198,19 +206,9 @@ public sealed class StatementLog : IStatementLog
         byte[]? content = null;
         Try(() =>
         {
-            var head = new byte[LogGroup.HeadSize];
-            var length = LogGroup.LengthOf(head.AsSpan(0, storage.Read(end, head)), header.Mark);
-            if (length < 0 || length > Array.MaxLength || length > storage.Length - end - head.Length)
+            if (cursor.Read() is var (bytes, next))
             {
-                return;
-            }
-
-            var bytes = new byte[length];
-            if (storage.Read(end + head.Length, bytes) == length && LogGroup.IsWhole(head, check, bytes))
-            {
-                content = bytes;
-                check = LogGroup.CheckOf(head).ToArray();
-                end += head.Length + length;
+                (content, cursor) = (bytes, next);
             }
         });
         return content;
@@ -224,7 +222,7 @@ public sealed class StatementLog : IStatementLog
         }
         catch (IOException e)
         {
-            throw new LogException($"{storage.Name} cannot be read: {e.Message}", e);
+            throw new LogException($"{name} cannot be read: {e.Message}", e);
         }
     }
 }
