@@ -41,9 +41,10 @@ public sealed class ClientGateway : IAsyncDisposable
         var trunks = new Trunks(loop, setups[0].Limits, setups[0].Time);
         try
         {
-            foreach (var setup in setups)
+            foreach (var (index, setup) in setups.Index())
             {
-                var client = new Client(new(setup, loop, trunks), this, setup.Logger);
+                var share = setup with { Limits = setup.Limits.ShareOf(index, setups.Count) };
+                var client = new Client(new(share, loop, trunks), this, setup.Logger);
                 clients.Add(setup.Self, client);
                 free.Enqueue(client);
             }

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Logging;
 using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Hosting.Delivery.Digests;
 using Mommie.Runtime.Hosting.Delivery.Stages;
+using Mommie.Runtime.Hosting.Durability;
 using Mommie.Runtime.Hosting.Loops;
 using Mommie.Runtime.Hosting.Observing;
 using Mommie.Runtime.Modules.Tokens.Attesting;
@@ -75,11 +76,14 @@ internal sealed class Courier
     /// <summary>The queues of the verifiers.</summary>
     public IEnumerable<Outbox> Outboxes => journal.Outboxes.Values;
 
+    /// <summary>Which evidence publications still need.</summary>
+    public Evidence Evidence => evidence;
+
     /// <summary>How many statements are owed, counted for each verifier.</summary>
     public long Owed => Outboxes.Sum(o => (long)o.Owed) + (journal.Staging?.Owed ?? 0);
 
     /// <summary>Whether some verifier is so far behind that the application has to wait.</summary>
-    public bool IsCongested => links.Exists(c => c.Outbox.OwedBytes > limits.OwedBytes / 4);
+    public bool IsCongested => links.Exists(c => c.Outbox.IsCongested);
 
     /// <summary>Publishes a statement of the program.</summary>
     public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing) =>
@@ -90,13 +94,13 @@ internal sealed class Courier
 
     /// <summary>The node holds a statement that came: others may name its parts by their hashes, and the node may cite it.</summary>
     /// <param name="statement">The statement.</param>
-    /// <param name="then">As <see cref="Evidence.Hold"/>.</param>
-    public void Hold(WireStatement statement, Action<Action>? then)
+    /// <param name="unpinLater">As <see cref="Evidence.Hold"/>.</param>
+    public void Hold(WireStatement statement, Action<WireStatement>? unpinLater)
     {
         digests.Learn(statement);
         if (statement.Auditors != Auditors.NoOne)
         {
-            evidence.Hold(statement, then);
+            evidence.Hold(statement, unpinLater);
         }
     }
 
@@ -114,6 +118,19 @@ internal sealed class Courier
     /// <summary>What a verifier had acknowledged before the node started again.</summary>
     public void Recall(DeliveryMark mark) => journal.Recall(mark);
 
+    /// <inheritdoc cref="Journal.Save"/>
+    public void Save(SnapshotWriter writer) => journal.Save(writer);
+
+    /// <summary>Loads the journal, and learns the digests of its statements and of those that the core holds.</summary>
+    public void Load(SnapshotReader reader, IEnumerable<WireStatement> held)
+    {
+        journal.Load(reader, statement => attestations?.PartiesOf(statement) ?? [], loop.Now);
+        foreach (var statement in digests.IsEmpty ? [] : held.Concat(journal.Statements))
+        {
+            digests.Learn(statement);
+        }
+    }
+
     /// <summary>A verifier is connected.</summary>
     public void Connected(Link link)
     {
@@ -122,7 +139,7 @@ internal sealed class Courier
         counters.Resent += outbox.Unacknowledged;
         links.Add((link, outbox));
         link.Drained = () => loop.Ready(node);
-        if (outbox.Connect(link))
+        if (outbox.Connect(link, loop.Now))
         {
             if (outbox.Forgotten > 0)
             {
@@ -307,7 +324,7 @@ internal sealed class Courier
                 counters.GivenUp++;
                 HostLog.GivenUp(logger, me, outbox.Verifier, reason);
                 outbox.Link?.Close("it was given up");
-                journal.GiveUp(outbox, reason);
+                outbox.GiveUp(reason, journal.Staging?.Release(outbox) ?? []);
 
                 // The application may have been waiting for it.
                 loop.Ready(node);

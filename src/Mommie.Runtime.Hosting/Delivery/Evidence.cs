@@ -1,3 +1,4 @@
+using Mommie.Runtime.Hosting.Durability;
 using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Nodes;
 
@@ -41,27 +42,31 @@ internal sealed class Evidence(INotary notary)
 
     /// <summary>The node holds a statement, which it may have retired before: that is void, also where it still waits for the disk.</summary>
     /// <param name="statement">The statement.</param>
-    /// <param name="then">Does something after all that waits for the disk; null where no retirement does.</param>
-    public void Hold(WireStatement statement, Action<Action>? then)
+    /// <param name="unpinLater">Calls <see cref="Unpin"/> after all that waits for the disk; null where no retirement does.</param>
+    public void Hold(WireStatement statement, Action<WireStatement>? unpinLater)
     {
-        if (then is null)
+        if (unpinLater is null)
         {
             retired.Remove(statement);
             return;
         }
 
-        then(Pin([statement]));
-
-        Action Pin(WireStatement[] held)
-        {
-            Cite(held);
-            return () =>
-            {
-                retired.ExceptWith(held);
-                Release(held);
-            };
-        }
+        Cite([statement]);
+        unpinLater(statement);
     }
+
+    /// <summary>The retirements that <see cref="Hold"/> has voided are over.</summary>
+    public void Unpin(WireStatement statement)
+    {
+        retired.Remove(statement);
+        Release([statement]);
+    }
+
+    /// <summary>Saves which cited statements are retired.</summary>
+    public void SaveRetired(SnapshotWriter writer) => writer.StatementList(retired);
+
+    /// <summary>Loads what <see cref="SaveRetired"/> wrote, after all citations are back.</summary>
+    public void LoadRetired(SnapshotReader reader) => reader.Each(() => Retire(reader.Statement()));
 
     /// <summary>The node needs the evidence no more.</summary>
     public void Retire(WireStatement statement)

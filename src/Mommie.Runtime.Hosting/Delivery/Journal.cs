@@ -1,14 +1,15 @@
 using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Hosting.Delivery.Digests;
 using Mommie.Runtime.Hosting.Delivery.Stages;
+using Mommie.Runtime.Hosting.Durability;
 using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime.Hosting.Delivery;
 
 /// <summary>
-/// What the node has published and not retired. What some verifier is owed stays; of the rest the newest stay, for
-/// verifiers that come back without their memory.
+/// What the node has published and not retired. What some verifier is owed stays, however long it is away; of the rest
+/// the newest stay, for verifiers that come back without their memory.
 /// </summary>
 internal sealed class Journal
 {
@@ -46,8 +47,8 @@ internal sealed class Journal
     /// <summary>What travels in stages; null where nothing does.</summary>
     public Staging? Staging { get; set; }
 
-    /// <summary>How many publications are remembered.</summary>
-    public int Count => live.Count;
+    /// <summary>The statements of the publications that are remembered.</summary>
+    public IEnumerable<WireStatement> Statements => live.Keys;
 
     /// <summary>Owes a statement to each of its verifiers but the node itself, and to those who are to attest it.</summary>
     /// <returns>Whether anybody has to get it.</returns>
@@ -72,12 +73,7 @@ internal sealed class Journal
             Remove(earlier);
         }
 
-        var verifiers = Receivers(statement.Verifiers);
-        if (parties.Count > 0)
-        {
-            verifiers = [.. verifiers.Union(parties.Where(outboxes.ContainsKey).Select(p => outboxes[p]))];
-        }
-
+        var verifiers = Receivers(statement.Verifiers, parties);
         if (verifiers.Length == 0)
         {
             return false;
@@ -88,12 +84,14 @@ internal sealed class Journal
         evidence.Cite(citing);
         foreach (var outbox in verifiers)
         {
-            if (outbox.GivenUp is not null)
+            if (outbox.GivenUp is not null && !isCounted)
             {
+                // No program can retire an attestation, so those for an absent verifier are only retained.
+                outbox.WasSkipped = true;
                 Settle(publication);
             }
             // Who has accepted it in a stage would seem to have the new evidence, too.
-            else if (earlier is not null || Staging?.Takes(publication, outbox) != true)
+            else if (earlier is not null || outbox.GivenUp is not null || Staging?.Takes(publication, outbox) != true)
             {
                 outbox.Add(publication, now);
             }
@@ -122,6 +120,11 @@ internal sealed class Journal
             }
 
             Remove(oldest);
+            if (oldest.Statement.Auditors != Auditors.NoOne)
+            {
+                // The notary has cached its tokens, and can make them again.
+                evidence.Retire(oldest.Statement);
+            }
         }
     }
 
@@ -136,15 +139,6 @@ internal sealed class Journal
         evidence.Retire(statement);
     }
 
-    /// <summary>Gives a verifier up until it connects anew.</summary>
-    public void GiveUp(Outbox outbox, string reason)
-    {
-        foreach (var publication in outbox.GiveUp(reason).Concat(Staging?.Release(outbox) ?? []))
-        {
-            Settle(publication);
-        }
-    }
-
     /// <summary>Up to where each verifier has acknowledged what was published.</summary>
     public IEnumerable<DeliveryMark> Marks() =>
         outboxes.Values.Select(o => o.Mark(Staging?.FirstFor(o) ?? number + 1)).OfType<DeliveryMark>();
@@ -152,7 +146,8 @@ internal sealed class Journal
     /// <summary>Owes a verifier no more what it had acknowledged before the node started again.</summary>
     public void Recall(DeliveryMark mark)
     {
-        if (outboxes.TryGetValue(mark.Verifier, out var outbox))
+        // Formats 1 and 2 logged a verifier that was given up as an empty incarnation. It has acknowledged nothing by that.
+        if (mark.Incarnation != Guid.Empty && outboxes.TryGetValue(mark.Verifier, out var outbox))
         {
             if (outbox.Incarnation is { } before && before != mark.Incarnation)
             {
@@ -186,6 +181,67 @@ internal sealed class Journal
         outbox.Restore(all);
     }
 
+    /// <summary>Saves the publications, and what each verifier is owed. One that travels in stages is sent directly after a load.</summary>
+    public void Save(SnapshotWriter writer)
+    {
+        var pending = live.Values.Where(p => p.Kept is null).OrderBy(p => p.Number).ToList();
+        var places = pending.Index().ToDictionary(p => p.Item, p => p.Index);
+        writer.Number(number);
+        writer.List(kept, Write);
+        writer.List(pending, Write);
+        foreach (var outbox in outboxes.Values)
+        {
+            outbox.Save(writer);
+            var owed = outbox.All.Concat(Staging?.PendingFor(outbox) ?? []).Where(p => p.IsLive);
+            writer.List([.. owed.Select(p => places[p]).Distinct().Order()], (int place) => writer.Number(place));
+        }
+
+        void Write(Publication publication)
+        {
+            writer.Statement(publication.Statement);
+            writer.StatementList(publication.Citing);
+            writer.Number(publication.Number);
+        }
+    }
+
+    /// <summary>Loads what <see cref="Save"/> wrote into an empty journal.</summary>
+    public void Load(SnapshotReader reader, Func<WireStatement, IReadOnlyList<Principal>> partiesOf, TimeSpan now)
+    {
+        number = reader.Number();
+        var retained = reader.List(Read);
+        var pending = reader.List(Read);
+        foreach (var outbox in outboxes.Values)
+        {
+            outbox.Load(reader);
+            foreach (var place in reader.List(() => reader.Below(pending.Count)).Distinct())
+            {
+                pending[place].Owed++;
+                outbox.Add(pending[place], now);
+            }
+        }
+
+        retained.Concat(pending).ToList().ForEach(Settle);
+
+        // It is owed once more until all queues are filled.
+        Publication Read()
+        {
+            var statement = reader.Statement();
+            if (statement.Issuer != me || live.ContainsKey(statement))
+            {
+                throw reader.Malformed("a publication twice, or one of another issuer");
+            }
+
+            var verifiers = Receivers(statement.Verifiers, partiesOf(statement));
+            var publication = new Publication(statement, reader.StatementList(), verifiers, reader.Number(), now)
+            {
+                Owed = 1,
+            };
+            live.Add(statement, publication);
+            evidence.Cite(publication.Citing);
+            return publication;
+        }
+    }
+
     private void Remove(Publication publication)
     {
         publication.IsLive = false;
@@ -198,6 +254,11 @@ internal sealed class Journal
             publication.Kept = null;
         }
     }
+
+    private Outbox[] Receivers(ValueSet<Principal> verifiers, IReadOnlyList<Principal> parties) =>
+        parties.Count == 0
+            ? Receivers(verifiers)
+            : [.. Receivers(verifiers).Union(parties.Where(outboxes.ContainsKey).Select(p => outboxes[p]))];
 
     private Outbox[] Receivers(ValueSet<Principal> verifiers)
     {

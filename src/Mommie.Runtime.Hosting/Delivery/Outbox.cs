@@ -1,13 +1,14 @@
 using System.Buffers.Binary;
 using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Hosting.Delivery.Digests;
+using Mommie.Runtime.Hosting.Durability;
 using Mommie.Runtime.Modules.Tokens;
 
 namespace Mommie.Runtime.Hosting.Delivery;
 
 /// <summary>
 /// What one verifier is owed. A statement waits, is sent, and is owed until it is acknowledged; a new connection sends
-/// everything again that was not.
+/// everything again that was not. Giving the verifier up discards nothing: the node only stops waiting for it.
 /// </summary>
 internal sealed class Outbox(
     Principal verifier,
@@ -18,6 +19,7 @@ internal sealed class Outbox(
 )
 {
     private const int BurstFactor = 4;
+    private const long MinBytesToCompact = 4096;
 
     private readonly Queue<Publication> sent = new();
     private readonly PriorityQueue<Publication, TimeSpan> postponed = new();
@@ -28,6 +30,8 @@ internal sealed class Outbox(
     private long acknowledged;
     private TimeSpan lastProgress;
     private DeliveryMark? marked;
+    private long compactedBytes;
+    private bool isCatchingUp;
 
     /// <summary>The verifier.</summary>
     public Principal Verifier => verifier;
@@ -41,8 +45,20 @@ internal sealed class Outbox(
     /// <summary>How many bytes of statements it is owed.</summary>
     public long OwedBytes { get; private set; }
 
-    /// <summary>How many statements it is owed.</summary>
-    public int Owed => waiting.Count + whole.Count + sent.Count + postponed.Count;
+    /// <summary>How many statements the node is waiting to deliver; none while the verifier is given up.</summary>
+    public int Owed => GivenUp is null ? waiting.Count + whole.Count + sent.Count + postponed.Count : 0;
+
+    /// <summary>Whether the application has to wait for it. It does not for the backlog of one that was given up.</summary>
+    public bool IsCongested => IsFarBehind && !isCatchingUp;
+
+    /// <summary>Whether an attestation was only retained for it, not queued, so that it needs all retained statements again.</summary>
+    public bool WasSkipped { get; set; }
+
+    /// <summary>When the oldest statement that it is owed was published; null if there is none.</summary>
+    public TimeSpan? OldestPending =>
+        new[] { sent, whole, postponed.UnorderedItems.Select(p => p.Element), waiting }.Min(queue =>
+            queue.FirstOrDefault(p => p.IsLive)?.Since
+        );
 
     /// <summary>How many statements were sent and are not acknowledged.</summary>
     public int Unacknowledged => sent.Count;
@@ -69,8 +85,11 @@ internal sealed class Outbox(
     /// <summary>Until when the node waits for a batch to fill; a note of who waits.</summary>
     public TimeSpan Alarm { get; set; }
 
-    private IEnumerable<Publication> All =>
+    /// <summary>What is in its queues, including publications that were retired since.</summary>
+    public IEnumerable<Publication> All =>
         sent.Concat(whole).Concat(postponed.UnorderedItems.Select(p => p.Element)).Concat(waiting);
+
+    private bool IsFarBehind => OwedBytes > limits.OwedBytes / 4;
 
     /// <summary>Owes it one more.</summary>
     public void Add(Publication publication, TimeSpan now)
@@ -80,26 +99,45 @@ internal sealed class Outbox(
         OwedBytes += publication.Size;
         if (Link is null)
         {
-            Stranded ??= now;
+            Stranded ??= GivenUp is null ? now : null;
+            if (OwedBytes > (2 * compactedBytes) + MinBytesToCompact)
+            {
+                Compact();
+            }
         }
+    }
+
+    /// <summary>Saves what it knows of the verifier; the journal saves the queues.</summary>
+    public void Save(SnapshotWriter writer)
+    {
+        writer.Block(Incarnation?.ToByteArray());
+        writer.Number(Forgotten);
+        writer.Flag(WasSkipped);
+    }
+
+    /// <summary>Loads what <see cref="Save"/> wrote.</summary>
+    public void Load(SnapshotReader reader)
+    {
+        Incarnation = reader.Block() switch
+        {
+            [] => null,
+            { Length: 16 } bytes => new Guid(bytes),
+            _ => throw reader.Malformed("an incarnation of another length"),
+        };
+        (Forgotten, WasSkipped) = (reader.Number(), reader.Flag());
     }
 
     /// <summary>Up to where it has acknowledged what was published; null where nothing has changed since the last time.</summary>
     /// <param name="next">The number of the first publication that it is owed and that is not here, or of the next one.</param>
     public DeliveryMark? Mark(long next)
     {
-        var incarnation = GivenUp is null ? Incarnation : Guid.Empty;
-        if (incarnation is null)
+        if (GivenUp is not null || Incarnation is not { } incarnation)
         {
             return null;
         }
 
         // No queue is in order: what was refused, or was not accepted in its stages, comes behind what was published later.
-        var mark = new DeliveryMark(
-            verifier,
-            incarnation.Value,
-            Owed == 0 ? next : Math.Min(next, All.Min(p => p.Number))
-        );
+        var mark = new DeliveryMark(verifier, incarnation, Owed == 0 ? next : Math.Min(next, All.Min(p => p.Number)));
         if (mark == marked)
         {
             return null;
@@ -125,14 +163,22 @@ internal sealed class Outbox(
     /// <summary>Whether the verifier has to be given up, and why.</summary>
     public string? Despair(TimeSpan now)
     {
+        if (GivenUp is not null)
+        {
+            return null;
+        }
+
         if (OwedBytes > limits.OwedBytes)
         {
             Compact();
         }
 
-        // Giving up discards statements, so a burst of large ones must not cause it while the verifier keeps acknowledging.
+        // Giving up closes the connection, so a burst of large statements must not cause it while the verifier keeps acknowledging.
+        isCatchingUp &= IsFarBehind;
         var isDraining =
-            Link is not null && now - lastProgress < limits.GiveUpTime && OwedBytes / BurstFactor <= limits.OwedBytes;
+            Link is not null
+            && now - lastProgress < limits.GiveUpTime
+            && (isCatchingUp || OwedBytes / BurstFactor <= limits.OwedBytes);
         return OwedBytes > limits.OwedBytes && !isDraining ? $"is owed {OwedBytes >> 20} MiB"
             : Stranded is { } since && now - since >= limits.GiveUpTime
                 ? $"is owed {Owed} statements and had no connection for {limits.GiveUpTime.TotalSeconds:0.#} s"
@@ -149,23 +195,27 @@ internal sealed class Outbox(
     }
 
     /// <summary>Gives the verifier up until it connects anew.</summary>
-    /// <returns>What it was owed.</returns>
-    public List<Publication> GiveUp(string reason)
+    /// <param name="reason">Why.</param>
+    /// <param name="staged">What it was to get by stages.</param>
+    public void GiveUp(string reason, IEnumerable<Publication> staged)
     {
         GivenUp = reason;
         Stranded = null;
-        return TakeAll();
+        Restore(TakeAll().Concat(staged).OrderBy(p => p.Number));
     }
 
     /// <summary>A link takes the place of the one before.</summary>
     /// <returns>Whether the verifier has to get again what it has acknowledged.</returns>
-    public bool Connect(Link link)
+    public bool Connect(Link link, TimeSpan now)
     {
-        var voided = GivenUp is not null || (Incarnation is { } before && before != link.Peer.Incarnation);
+        var voided = WasSkipped || (Incarnation is { } before && before != link.Peer.Incarnation);
         Link?.Close("a newer connection has taken its place");
         Link = link;
         Incarnation = link.Peer.Incarnation;
+        isCatchingUp |= GivenUp is not null;
+        lastProgress = GivenUp is null ? lastProgress : now;
         GivenUp = null;
+        WasSkipped = false;
         Stranded = null;
         acknowledged = 0;
         Restore(TakeAll());
@@ -183,7 +233,7 @@ internal sealed class Outbox(
     public void Restore(IEnumerable<Publication> publications)
     {
         waiting = new(publications);
-        OwedBytes = waiting.Sum(p => p.Size);
+        OwedBytes = compactedBytes = waiting.Sum(p => p.Size);
     }
 
     /// <summary>Everything that it is owed, which it is owed no more.</summary>
@@ -369,6 +419,6 @@ internal sealed class Outbox(
         var live = waiting.Where(p => p.IsLive).ToList();
         var others = OwedBytes - waiting.Sum(p => p.Size);
         waiting = new(live);
-        OwedBytes = others + live.Sum(p => p.Size);
+        OwedBytes = compactedBytes = others + live.Sum(p => p.Size);
     }
 }

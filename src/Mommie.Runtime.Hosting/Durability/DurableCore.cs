@@ -13,11 +13,19 @@ namespace Mommie.Runtime.Hosting.Durability;
 /// </summary>
 internal sealed class DurableCore : INodeCore
 {
+    // Each is up to 10,000 firings.
+    private const int MaxRunsAtStop = 10;
+
     private readonly NodeSetup setup;
     private readonly IStatementLog log;
     private readonly INodeCore core;
     private readonly GroupCommit commit;
     private readonly Outbound outbound;
+    private readonly OpenCalls calls;
+    private readonly NodeSnapshot snapshot;
+    private readonly List<IDurablePart> parts = [];
+    private readonly Action<Exception?> written;
+    private Compactor? compactor;
     private TimeSpan past;
     private TimeSpan time;
     private TimeSpan noted;
@@ -30,13 +38,21 @@ internal sealed class DurableCore : INodeCore
     /// <param name="setup">What the node is made of.</param>
     /// <param name="log">The log.</param>
     /// <param name="node">What carries out the effects of the core.</param>
-    /// <param name="written">Told after each flush, on the event loop; with the reason where it failed.</param>
+    /// <param name="written">Told after each flush and compaction, on the event loop; with the reason where it failed.</param>
     public DurableCore(NodeSetup setup, IStatementLog log, INodeHost node, Action<Exception?> written)
     {
-        (this.setup, this.log) = (setup, log);
+        if (setup.Trace is not null && log is ICompactableLog { HasSnapshot: true })
+        {
+            SnapshotLog.NoTrace(setup.Logger, setup.Self);
+            setup = setup with { Trace = null };
+        }
+
+        (this.setup, this.log, this.written) = (setup, log, written);
         commit = new(log, written);
         outbound = new(node, commit);
         core = setup.CreateCore(outbound);
+        calls = new(core);
+        snapshot = new(setup, core, outbound, Guard, calls, parts);
     }
 
     /// <summary>Takes what verifiers had acknowledged before an earlier end of the node.</summary>
@@ -44,6 +60,30 @@ internal sealed class DurableCore : INodeCore
 
     /// <summary>Takes again a message that the node had taken, with the principal that an authenticated channel had named.</summary>
     public required Action<Principal?, byte[]> Recalled { private get; init; }
+
+    /// <summary>The core itself.</summary>
+    public INodeCore Inner => core;
+
+    /// <inheritdoc cref="Outbound.Courier"/>
+    public Courier Courier
+    {
+        set => outbound.Courier = value;
+    }
+
+    /// <summary>Why the WAL is never compacted; null if it is.</summary>
+    public string? CompactionObstacle =>
+        log is not ICompactableLog { CanCompact: true } ? "its IStatementLog cannot be compacted"
+        : setup.Trace is not null ? "it writes a trace, which needs all steps since the first start"
+        : core.SnapshotObstacle ?? Compactor.ObstacleOf(setup.Notary);
+
+    /// <inheritdoc cref="Compactor.Count"/>
+    public long Snapshots => compactor?.Count ?? 0;
+
+    /// <summary>The size of the snapshot with which the WAL begins; 0 if there is none.</summary>
+    public long SnapshotBytes => (log as ICompactableLog)?.SnapshotEnd ?? 0;
+
+    /// <inheritdoc cref="GroupCommit.Flushes"/>
+    public long Flushes => commit.Flushes;
 
     /// <inheritdoc/>
     public Principal Me => core.Me;
@@ -59,6 +99,9 @@ internal sealed class DurableCore : INodeCore
 
     /// <inheritdoc/>
     public NodeCounters Counters => core.Counters;
+
+    /// <inheritdoc/>
+    public IEnumerable<WireStatement> HeldStatements => core.HeldStatements;
 
     /// <inheritdoc cref="GroupCommit.Guard"/>
     public RollbackGuard Guard => commit.Guard;
@@ -85,11 +128,11 @@ internal sealed class DurableCore : INodeCore
     /// <exception cref="LogException">It cannot go on from its log.</exception>
     public void Start(TimeSpan now)
     {
-        var recovery = new Recovery(core, outbound, Guard, Recalled, Delivered);
+        var recovery = new Recovery(core, outbound, Guard, calls, snapshot, parts, Recalled, Delivered);
         recovery.Play(log, Cancellation);
         RollbackFence.CheckAtStart(setup, Guard);
         outbound.GoLive();
-        Unanswered?.Invoke(recovery.Unanswered);
+        Unanswered?.Invoke(calls.All());
         if (recovery.Format < EntryWriter.CurrentFormat)
         {
             // The migration is an entry like any other: until it is flushed, nothing depends on it.
@@ -97,6 +140,7 @@ internal sealed class DurableCore : INodeCore
             commit.Hurry();
         }
 
+        parts.ForEach(part => part.Recovered());
         if (recovery.Time is { } last)
         {
             time = noted = last;
@@ -113,7 +157,26 @@ internal sealed class DurableCore : INodeCore
         }
 
         isStarted = true;
+        if (CompactionObstacle is { } obstacle)
+        {
+            SnapshotLog.Disabled(
+                setup.Logger,
+                setup.Trace is null ? LogLevel.Warning : LogLevel.Information,
+                Me,
+                obstacle
+            );
+        }
+        else
+        {
+            compactor = new(setup, (ICompactableLog)log, parts, written);
+        }
     }
+
+    /// <summary>Adds a part to the WAL and its snapshots; called before <see cref="Start"/>.</summary>
+    public void Add(IDurablePart part) => parts.Add(part);
+
+    /// <summary>Appends an entry for <see cref="IDurablePart.Replay"/>. It waits for the next flush, or for <see cref="Hurry"/>.</summary>
+    public void Log(EntryKind kind, ReadOnlySpan<byte> payload) => commit.Entries.OfPart(kind, payload);
 
     /// <summary>
     /// Others can reach the node again. Until then no delay ends at it: it would take its own absence for a failure of theirs.
@@ -144,6 +207,12 @@ internal sealed class DurableCore : INodeCore
     /// <inheritdoc cref="Outbound.LetGo"/>
     public void LetGo(WireStatement statement) => outbound.LetGo(statement);
 
+    /// <inheritdoc cref="Outbound.Attest"/>
+    public void Attest(WireStatement attestation) => outbound.Attest(attestation);
+
+    /// <inheritdoc cref="Outbound.Unpin"/>
+    public void Unpin(WireStatement statement) => outbound.Unpin(statement);
+
     /// <inheritdoc cref="GroupCommit.Later"/>
     public void Later(Action effect) => commit.Later(effect);
 
@@ -151,7 +220,21 @@ internal sealed class DurableCore : INodeCore
     public void Hurry() => commit.Hurry();
 
     /// <inheritdoc cref="GroupCommit.Write"/>
-    public bool Write() => commit.Write();
+    public bool Write()
+    {
+        if (!isTouched && !commit.IsWriting && compactor is { IsDue: true } && RunToRest(1))
+        {
+            // The snapshot covers the group that is about to be written, and no later one.
+            if (compactor.Take(() => Save(isLogged: true)) is { } compact)
+            {
+                commit.Then(compact);
+            }
+
+            commit.Hurry();
+        }
+
+        return commit.Write();
+    }
 
     /// <summary>Nothing leaves the node any more.</summary>
     public void Close() => commit.Close();
@@ -163,8 +246,21 @@ internal sealed class DurableCore : INodeCore
         return isStarted ? commit.DrainAsync() : Task.CompletedTask;
     }
 
+    /// <summary>After <see cref="DrainAsync"/>: replaces the log with a snapshot, so that the next start replays nothing.</summary>
+    public Task CompactAsync() =>
+        compactor?.FinishAsync(() =>
+            RunToRest(MaxRunsAtStop)
+                ? Save(isLogged: false)
+                : throw new InvalidOperationException("its transitions keep firing")
+        )
+        ?? Task.CompletedTask;
+
     /// <summary>So many further OUTPUTs have reached the application. The next turn that fires logs that.</summary>
-    public void Told(int count) => told += count;
+    public void Told(int count)
+    {
+        told += count;
+        outbound.Told(count);
+    }
 
     /// <summary>Logs <see cref="Told"/> without waiting for such a turn.</summary>
     public void NoteTold()
@@ -180,11 +276,15 @@ internal sealed class DurableCore : INodeCore
     public void Abandon()
     {
         commit.Entries.Abandon();
+        calls.Abandon();
         commit.Hurry();
     }
 
     /// <inheritdoc/>
     public Intake Deliver(WireStatement statement, bool cited) => core.Deliver(statement, cited);
+
+    /// <inheritdoc/>
+    public Intake DeliverCited(WireStatement statement, Principal citer) => core.DeliverCited(statement, citer);
 
     /// <inheritdoc/>
     public void Call(NodeCall call) => Call(new(call, core.Encode(call)), expectsAnswer: true);
@@ -196,6 +296,7 @@ internal sealed class DurableCore : INodeCore
         commit.Entries.Call(call.Bytes.Span, expectsAnswer);
         commit.Hurry();
         core.Call(call.Call);
+        calls.Add(call.Call, expectsAnswer);
     }
 
     /// <inheritdoc/>
@@ -213,6 +314,7 @@ internal sealed class DurableCore : INodeCore
         }
 
         isTouched = true;
+        calls.Drop(input);
         commit.Entries.Drop(input);
         commit.Hurry();
         return true;
@@ -247,7 +349,14 @@ internal sealed class DurableCore : INodeCore
             told = 0;
         }
 
+        var before = Emitted;
+        var wasTouched = isTouched;
         isTouched = core.Run();
+        if (wasTouched)
+        {
+            calls.Ran(Emitted - before);
+        }
+
         if (outbound.Fingerprint.Take() is { } effects)
         {
             commit.Entries.Effects(effects);
@@ -273,6 +382,29 @@ internal sealed class DurableCore : INodeCore
 
     /// <inheritdoc/>
     public string? ApplicationState() => core.ApplicationState();
+
+    // The core is saved right after a logged run, so that replay reaches it in the same state.
+    private bool RunToRest(int maxRuns)
+    {
+        isTouched = true;
+        for (var i = 0; i < maxRuns && Run(); i++) { }
+
+        return !isTouched;
+    }
+
+    // After a stop, the entries since the last flush are never written: the snapshot alone holds their outcome.
+    private SnapshotWriter Save(bool isLogged)
+    {
+        var state = core.SaveSnapshot();
+        isTouched = true;
+        if (isLogged)
+        {
+            commit.Entries.Rebuild();
+            Guard.AppendTo(commit.Entries);
+        }
+
+        return snapshot.Save(state, unflushedGroups: isLogged ? 1 : 0);
+    }
 
     private void NoteTime()
     {

@@ -44,4 +44,10 @@ internal enum EntryKind : byte
 
     /// <summary>The latest watermark of a peer.</summary>
     Watermark = 14,
+
+    /// <summary>The state of the node, in place of all earlier entries. It fills the rest of its group.</summary>
+    Snapshot = 15,
+
+    /// <summary>The core was saved here, which rebuilds its matches. Replay passes this if that snapshot was never installed.</summary>
+    Rebuild = 16,
 }

@@ -6,18 +6,20 @@ namespace Mommie.Runtime.Hosting.Durability;
 /// <summary>Reads the fields that <see cref="EntryWriter"/> writes. Malformed input is a <see cref="LogException"/>.</summary>
 /// <param name="rest">The entries of one group.</param>
 /// <param name="owner">Whose log it is, for messages.</param>
-internal sealed class EntryReader(ReadOnlyMemory<byte> rest, Principal owner)
+internal class EntryReader(ReadOnlyMemory<byte> rest, Principal owner)
 {
     public bool IsAtEnd => rest.IsEmpty;
 
-    public ReadOnlySpan<byte> Bytes(int count)
+    public ReadOnlySpan<byte> Bytes(int count) => Memory(count).Span;
+
+    public ReadOnlyMemory<byte> Memory(int count)
     {
-        if (count > rest.Length)
+        if ((uint)count > rest.Length)
         {
             throw Malformed("a truncated entry");
         }
 
-        var bytes = rest.Span[..count];
+        var bytes = rest[..count];
         rest = rest[count..];
         return bytes;
     }

@@ -6,7 +6,10 @@ namespace Mommie.Runtime.Hosting.Durability;
 internal sealed class EntryWriter
 {
     /// <summary>The format that is written, and the newest that is read.</summary>
-    public const int CurrentFormat = 2;
+    public const int CurrentFormat = 3;
+
+    /// <summary>Entries of this and higher kinds are a length and a payload, and belong to an <see cref="IDurablePart"/>.</summary>
+    public const byte FirstKindOfParts = 20;
 
     private readonly MemoryStream bytes = new();
     private readonly BinaryWriter writer;
@@ -115,6 +118,17 @@ internal sealed class EntryWriter
         Begin(EntryKind.Watermark);
         writer.Write(peer.Name);
         writer.Write(watermark);
+    }
+
+    /// <inheritdoc cref="EntryKind.Rebuild"/>
+    public void Rebuild() => Begin(EntryKind.Rebuild);
+
+    /// <summary>An entry of an <see cref="IDurablePart"/>.</summary>
+    public void OfPart(EntryKind kind, ReadOnlySpan<byte> payload)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan((byte)kind, FirstKindOfParts, nameof(kind));
+        Begin(kind);
+        Block(payload);
     }
 
     private void Begin(EntryKind kind) => writer.Write((byte)kind);

@@ -16,6 +16,7 @@ internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
     private List<Action> waiting = [];
     private List<Action> leaving = [];
     private Task lastWrite = Task.CompletedTask;
+    private Task lastCommit = Task.CompletedTask;
     private bool isWriting;
     private bool isUrgent;
     private bool isOver;
@@ -28,6 +29,12 @@ internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
 
     /// <summary>Whether an effect waits for a flush that is due or under way.</summary>
     public bool HasPendingEffects => isUrgent || leaving.Count > 0;
+
+    /// <summary>How many groups were flushed since the start.</summary>
+    public long Flushes { get; private set; }
+
+    /// <summary>Whether a flush is under way.</summary>
+    public bool IsWriting => isWriting;
 
     /// <summary>Does something when all entries so far are on disk, after everything that was to be done before.</summary>
     public void Then(Action effect)
@@ -70,7 +77,7 @@ internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
         (isWriting, isUrgent) = (true, false);
         (Entries, flushing) = (flushing, Entries);
         (waiting, leaving) = (leaving, waiting);
-        _ = WriteAsync();
+        lastCommit = WriteAsync();
         return true;
     }
 
@@ -86,10 +93,12 @@ internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
         }
 
         var rest = Entries.Written.ToArray();
-        await lastWrite.ConfigureAwait(false);
+        await lastCommit;
+        await lastWrite;
         if (rest.Length > 0)
         {
-            await log.WriteAsync(rest).ConfigureAwait(false);
+            await log.WriteAsync(rest);
+            Guard.CountGroup();
         }
     }
 
@@ -101,12 +110,13 @@ internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
         {
             lastWrite = log.WriteAsync(flushing.Written);
             await lastWrite;
+            Guard.CountGroup();
             if (isOver)
             {
                 return;
             }
 
-            Guard.CountGroup();
+            Flushes++;
             flushing.Clear();
             isWriting = false;
             Release(leaving);

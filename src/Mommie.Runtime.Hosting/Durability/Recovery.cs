@@ -9,12 +9,18 @@ namespace Mommie.Runtime.Hosting.Durability;
 /// <param name="core">The core, not started.</param>
 /// <param name="outbound">Takes what the core does to others.</param>
 /// <param name="guard">Recovers the history of runs and the watermarks of peers.</param>
+/// <param name="calls">Recovers which calls are open.</param>
+/// <param name="snapshot">Loads the snapshot with which the log may begin.</param>
+/// <param name="parts">Replay their own entries.</param>
 /// <param name="take">Takes a message again, with the principal that an authenticated channel had named.</param>
 /// <param name="delivered">Is told what verifiers have acknowledged.</param>
 internal sealed class Recovery(
     INodeCore core,
     Outbound outbound,
     RollbackGuard guard,
+    OpenCalls calls,
+    NodeSnapshot snapshot,
+    IReadOnlyList<IDurablePart> parts,
     Action<Principal?, byte[]> take,
     Action<DeliveryMark> delivered
 )
@@ -22,14 +28,12 @@ internal sealed class Recovery(
     // Thousands of years, and far from an overflow when a delay is added.
     private const long MaxTicks = long.MaxValue / 4;
 
-    private readonly LinkedList<NodeCall> unanswered = [];
     private ulong? effects;
+    private EntryKind last;
+    private bool isAtRest;
 
     /// <summary>The format of the last entries.</summary>
     public int Format { get; private set; } = 1;
-
-    /// <summary>The calls that expect an answer and have none yet, oldest first.</summary>
-    public IReadOnlyCollection<NodeCall> Unanswered => unanswered;
 
     /// <summary>The last time that the node was told; null where the log is empty.</summary>
     public TimeSpan? Time { get; private set; }
@@ -44,14 +48,20 @@ internal sealed class Recovery(
             while (!reader.IsAtEnd)
             {
                 cancellation.ThrowIfCancellationRequested();
-                Play((EntryKind)reader.Bytes(1)[0], reader);
+                var kind = (EntryKind)reader.Bytes(1)[0];
+                Play(kind, reader);
+                last = kind;
             }
 
-            guard.CountGroup();
+            // A snapshot brings the count of the groups that it replaces.
+            if (last != EntryKind.Snapshot)
+            {
+                guard.CountGroup();
+            }
         }
 
         Compare(null);
-        UseFormat1Rules(false);
+        UseRulesOf(EntryWriter.CurrentFormat);
     }
 
     private void Play(EntryKind kind, EntryReader reader)
@@ -59,19 +69,32 @@ internal sealed class Recovery(
         if (kind != EntryKind.Effects)
         {
             Compare(null);
+            isAtRest &= kind == EntryKind.Rebuild;
         }
 
         switch (kind)
         {
             case EntryKind.Start when Time is not null:
+            case EntryKind.Snapshot when Time is not null || last != EntryKind.Format || Format < 3:
             case EntryKind.Message or EntryKind.Time or EntryKind.Run when Time is null:
+            case EntryKind.Rebuild when !isAtRest || last == EntryKind.Rebuild:
                 throw reader.Malformed("entries out of order");
             case EntryKind.Format:
                 SwitchFormat(reader);
                 break;
             case EntryKind.Start:
-                UseFormat1Rules(Format == 1);
-                core.Start(ReadTime(reader));
+                UseRulesOf(Format);
+                core.Start(AddTime(reader.Number(), reader));
+                break;
+            case EntryKind.Snapshot:
+                AddTime(snapshot.Load(reader).Ticks, reader);
+                break;
+            case EntryKind.Rebuild when core.SnapshotObstacle is { } obstacle:
+                throw new LogException(
+                    $"the log of {core.Me} was written with snapshots, and it takes none now: {obstacle}"
+                );
+            case EntryKind.Rebuild:
+                core.Rebuild();
                 break;
             case EntryKind.Message:
                 var channel = reader.Text();
@@ -80,20 +103,18 @@ internal sealed class Recovery(
             case EntryKind.Call or EntryKind.Post:
                 var call = core.Decode(reader.Block()) ?? throw reader.Malformed("a call that cannot be decoded");
                 core.Call(call);
-                if (kind == EntryKind.Call)
-                {
-                    unanswered.AddLast(call);
-                }
-
+                calls.Add(call, expectsAnswer: kind == EntryKind.Call);
                 break;
             case EntryKind.Abandon:
-                unanswered.Clear();
+                calls.Abandon();
                 break;
             case EntryKind.Drop:
-                Drop(reader.Text());
+                var input = reader.Text();
+                core.Drop(input);
+                calls.Drop(input);
                 break;
             case EntryKind.Time:
-                core.Advance(ReadTime(reader));
+                core.Advance(AddTime(reader.Number(), reader));
                 break;
             case EntryKind.Told:
                 ReadTold(reader);
@@ -115,8 +136,26 @@ internal sealed class Recovery(
                 guard.RecoverWatermark(new(reader.Text()), reader.Bytes(RollbackGuard.WatermarkSize).ToArray());
                 break;
             default:
-                throw reader.Malformed($"an entry of the unknown kind {(byte)kind}");
+                ReplayAtPart(kind, reader);
+                break;
         }
+    }
+
+    private void ReplayAtPart(EntryKind kind, EntryReader reader)
+    {
+        if ((byte)kind >= EntryWriter.FirstKindOfParts)
+        {
+            var payload = reader.Block();
+            foreach (var part in parts)
+            {
+                if (part.Replay(kind, payload))
+                {
+                    return;
+                }
+            }
+        }
+
+        throw reader.Malformed($"an entry of the unknown kind {(byte)kind}");
     }
 
     private void SwitchFormat(EntryReader reader)
@@ -131,20 +170,29 @@ internal sealed class Recovery(
         }
 
         Format = format > Format ? format : throw reader.Malformed($"format {format} after format {Format}");
-        UseFormat1Rules(false);
+        UseRulesOf(Format);
     }
 
-    private void UseFormat1Rules(bool use)
+    private void UseRulesOf(int format)
     {
-        if (core is NodeCore generated && generated.ReplaysFormat1 != use)
+        outbound.FingerprintsRetire = format <= 2;
+        if (core is NodeCore generated)
         {
-            generated.ReplaysFormat1 = use;
+            if (generated.ReplaysFormat1 != (format == 1))
+            {
+                generated.ReplaysFormat1 = format == 1;
+            }
+
+            if (generated.ReplaysFormat2 != (format <= 2))
+            {
+                generated.ReplaysFormat2 = format <= 2;
+            }
         }
     }
 
-    private TimeSpan ReadTime(EntryReader reader)
+    private TimeSpan AddTime(long elapsed, EntryReader reader)
     {
-        var ticks = (Int128)reader.Number() + (Time?.Ticks ?? 0);
+        var ticks = (Int128)elapsed + (Time?.Ticks ?? 0);
         Time =
             Int128.Abs(ticks) <= MaxTicks ? new TimeSpan((long)ticks) : throw reader.Malformed("a time out of range");
         return Time.Value;
@@ -152,36 +200,18 @@ internal sealed class Recovery(
 
     private void ReadTold(EntryReader reader)
     {
-        if (!outbound.Recall(reader.Count()))
+        if (!outbound.Told(reader.Count()))
         {
             throw reader.Malformed("more delivered OUTPUTs than the node has emitted");
         }
     }
 
-    private void Drop(string input)
-    {
-        if (core.WaitingCalls.FirstOrDefault(c => c.Port == input) is { } dropped)
-        {
-            unanswered.Remove(dropped);
-        }
-
-        core.Drop(input);
-    }
-
-    // As at a gateway, an OUTPUT answers the oldest open call that a transition has taken.
     private void Run()
     {
         var before = outbound.Emitted;
-        core.Run();
+        isAtRest = !core.Run();
         effects = outbound.Fingerprint.Take();
-        IReadOnlyList<NodeCall>? waiting = null;
-        for (var i = before; i < outbound.Emitted; i++)
-        {
-            if (unanswered.FirstOrDefault(c => !(waiting ??= core.WaitingCalls).Contains(c)) is { } answered)
-            {
-                unanswered.Remove(answered);
-            }
-        }
+        calls.Ran(outbound.Emitted - before);
     }
 
     private void Compare(ulong? before)

@@ -25,7 +25,7 @@ internal enum WatermarkCheck
 /// </summary>
 /// <remarks>
 /// A peer cannot forge a watermark, and replaying an old one is harmless. Runs have random ids because a restored node
-/// would catch up with a bare counter.
+/// would catch up with a bare counter. The upper half of an id counts the runs, so that one too old to be remembered is recognised.
 /// </remarks>
 internal sealed class RollbackGuard
 {
@@ -34,11 +34,13 @@ internal sealed class RollbackGuard
 
     private const int BodySize = 2 * sizeof(long);
     private const int TagSize = 16;
+    private const int RememberedRuns = 256;
 
     private readonly Dictionary<long, long> groupsByRun = [];
     private readonly Dictionary<Principal, byte[]> ofPeers = [];
     private readonly HashSet<Principal> unlogged = [];
-    private readonly long thisRun = BitConverter.ToInt64(RandomNumberGenerator.GetBytes(sizeof(long)));
+    private long runCount;
+    private bool hasBegunRun;
     private long? lastRun;
     private byte[]? key;
     private byte[]? current;
@@ -56,8 +58,7 @@ internal sealed class RollbackGuard
         key = secret;
         if (!hasLog)
         {
-            lastRun = thisRun;
-            groupsByRun[thisRun] = 0;
+            groupsByRun[BeginRun()] = 0;
         }
     }
 
@@ -77,6 +78,7 @@ internal sealed class RollbackGuard
         var run = BinaryPrimitives.ReadInt64LittleEndian(watermark);
         var groups = BinaryPrimitives.ReadInt64LittleEndian(watermark[sizeof(long)..]);
         return !CryptographicOperations.FixedTimeEquals(watermark, Issue(run, groups)) ? WatermarkCheck.Unverifiable
+            : IsForgotten(run) ? WatermarkCheck.Consistent
             : !groupsByRun.TryGetValue(run, out var known) ? WatermarkCheck.UnknownRun
             : known < groups ? WatermarkCheck.Truncated
             : WatermarkCheck.Consistent;
@@ -98,12 +100,11 @@ internal sealed class RollbackGuard
     /// </summary>
     public void AppendTo(EntryWriter group)
     {
-        if (key is not null && lastRun != thisRun)
+        if (key is not null && !hasBegunRun)
         {
             // The previous run's watermark stays current until this group is durable.
             current = Current;
-            lastRun = thisRun;
-            group.RunId(thisRun);
+            group.RunId(BeginRun());
         }
 
         foreach (var peer in unlogged)
@@ -125,10 +126,63 @@ internal sealed class RollbackGuard
     }
 
     /// <summary>Recovers the id of the run that wrote this group and the following ones.</summary>
-    public void RecoverRun(long run) => lastRun = run;
+    public void RecoverRun(long run) => (lastRun, runCount) = (run, runCount + 1);
 
     /// <summary>Recovers the watermark of a peer.</summary>
     public void RecoverWatermark(Principal peer, byte[] watermark) => ofPeers[peer] = watermark;
+
+    /// <summary>Writes a section of a snapshot.</summary>
+    /// <param name="writer">Where to.</param>
+    /// <param name="unflushedGroups">Groups that the snapshot covers, and that were not counted yet.</param>
+    public void Save(SnapshotWriter writer, int unflushedGroups)
+    {
+        var runs = groupsByRun.Where(r => !IsForgotten(r.Key) && r.Key != lastRun).ToList();
+        if (lastRun is { } last)
+        {
+            runs.Add(new(last, groupsByRun.GetValueOrDefault(last) + unflushedGroups));
+        }
+
+        writer.Number(runCount);
+        writer.List(
+            runs,
+            run =>
+            {
+                writer.Number(run.Key);
+                writer.Number(run.Value);
+            }
+        );
+        writer.List(
+            ofPeers,
+            peer =>
+            {
+                writer.Text(peer.Key.Name);
+                writer.Block(peer.Value);
+            }
+        );
+    }
+
+    /// <summary>Reads what <see cref="Save"/> wrote.</summary>
+    public void Load(SnapshotReader reader)
+    {
+        runCount = reader.Count();
+        reader.Each(() =>
+        {
+            lastRun = reader.Number();
+            groupsByRun[lastRun.Value] = reader.Number();
+        });
+        reader.Each(() => ofPeers[new(reader.Text())] = reader.Block().ToArray());
+    }
+
+    private long BeginRun()
+    {
+        var run = (runCount << 32) | BitConverter.ToUInt32(RandomNumberGenerator.GetBytes(sizeof(uint)));
+        hasBegunRun = true;
+        RecoverRun(run);
+        return run;
+    }
+
+    // A peer that has been away for so many restarts proves nothing. Ids of format 2 are all random, and almost never match this.
+    private bool IsForgotten(long run) => run >= 0 && run >> 32 < runCount - RememberedRuns;
 
     private byte[] Issue(long run, long groups)
     {

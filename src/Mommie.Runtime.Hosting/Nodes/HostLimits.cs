@@ -33,6 +33,11 @@ public sealed record HostLimits
     /// </summary>
     public long KeptBytes { get; init; } = 16L << 20;
 
+    /// <summary>
+    /// The size at which the write-ahead log is replaced by a snapshot, unless that is less than 1.5 times the last snapshot.
+    /// </summary>
+    public long LogBytes { get; init; } = 1L << 20;
+
     /// <summary>How much is remembered of what others may name by its hash; it is sent whole where it was forgotten.</summary>
     public long ContentBytes { get; init; } = 64L << 20;
 
@@ -56,4 +61,18 @@ public sealed record HostLimits
 
     /// <summary>Whether fields travel by their hash also where that saves nothing: the values of a simulation are all short.</summary>
     internal bool HashesShortFields { get; init; }
+
+    /// <summary>
+    /// The limits of one among several clients of a gateway. They share the sizes that a node fills in normal operation, down to a
+    /// floor. Their logs differ in size, so that they are not all compacted, or all full, at once.
+    /// </summary>
+    internal HostLimits ShareOf(int index, int clients)
+    {
+        var logBytes = LogBytes / Math.Min(clients, 16);
+        return this with
+        {
+            KeptBytes = KeptBytes / Math.Min(clients, 64),
+            LogBytes = logBytes + (logBytes / clients * index),
+        };
+    }
 }

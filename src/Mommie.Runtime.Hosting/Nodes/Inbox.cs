@@ -18,7 +18,6 @@ namespace Mommie.Runtime.Hosting.Nodes;
 /// <param name="durable">The core where it remembers; null where it does not.</param>
 /// <param name="courier">What brings answers to others.</param>
 /// <param name="counters">What is counted.</param>
-/// <param name="then">Does something when all that the node has taken in is on disk.</param>
 internal sealed class Inbox(
     NodeSetup setup,
     ILoop loop,
@@ -26,8 +25,7 @@ internal sealed class Inbox(
     INodeCore core,
     DurableCore? durable,
     Courier courier,
-    HostCounters counters,
-    Action<Action> then
+    HostCounters counters
 )
 {
     private readonly LogLimiter refusals = new();
@@ -97,7 +95,14 @@ internal sealed class Inbox(
 
         foreach (var attestation in attestations.TakeOwed())
         {
-            then(() => courier.Attest(attestation));
+            if (durable is null)
+            {
+                courier.Attest(attestation);
+            }
+            else
+            {
+                durable.Attest(attestation);
+            }
         }
     }
 
@@ -231,7 +236,7 @@ internal sealed class Inbox(
     {
         if (intake is Intake.Held)
         {
-            courier.Hold(statement, durable is { IsRetiring: true } ? then : null);
+            courier.Hold(statement, durable is { IsRetiring: true } ? durable.Unpin : null);
         }
         else if (intake is not Intake.Known)
         {

@@ -20,6 +20,7 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
 {
     private static readonly TimeSpan BeatTime = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan DrainTime = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan LastSnapshotTime = TimeSpan.FromSeconds(20);
 
     private readonly NodeSetup setup;
     private readonly ILoop loop;
@@ -69,12 +70,25 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
             () => core.Counters.Held
         );
         courier = new(setup, loop, this, core, Counters);
-        inbox = new(setup, loop, this, core, durable, courier, Counters, Then);
+        durable?.Courier = courier;
+        inbox = new(setup, loop, this, core, durable, courier, Counters);
         network = connect(Counters, this);
     }
 
     /// <summary>The principal.</summary>
     public Principal Me => setup.Self;
+
+    /// <summary>What it is made of.</summary>
+    public NodeSetup Setup => setup;
+
+    /// <summary>Its core, without the WAL around it.</summary>
+    public INodeCore Core => durable?.Inner ?? core;
+
+    /// <inheritdoc cref="Courier.Outboxes"/>
+    public IEnumerable<Outbox> Outboxes => courier.Outboxes;
+
+    /// <inheritdoc cref="DurableCore.CompactionObstacle"/>
+    public string? SnapshotObstacle => durable?.CompactionObstacle;
 
     /// <inheritdoc/>
     public RollbackGuard Guard { get; }
@@ -152,6 +166,7 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
         NoteConnected();
         if (durable is not null)
         {
+            CountLog(durable);
             loop.After(setup.Limits.GiveUpTime, durable.GoOn);
         }
 
@@ -186,7 +201,7 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
         Stopped?.Invoke(cause);
     }
 
-    /// <summary>Ends the node in order: the rest of its log is flushed.</summary>
+    /// <summary>Ends the node in order: the rest of its log is flushed, and then replaced by a snapshot.</summary>
     /// <returns>Whether it was still running.</returns>
     public async Task<bool> StopAsync()
     {
@@ -204,6 +219,16 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
         {
             // The log is then as after a crash.
             ServiceLog.NotDrained(setup.Logger, Me, e.Message);
+            return true;
+        }
+
+        try
+        {
+            await (durable?.CompactAsync() ?? Task.CompletedTask).WaitAsync(LastSnapshotTime);
+        }
+        catch (Exception e)
+        {
+            SnapshotLog.NotWrittenAtStop(setup.Logger, Me, e.Message);
         }
 
         return true;
@@ -460,14 +485,19 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
     {
         if (failure is null)
         {
-            Counters.Flushes++;
-            Counters.LogBytes = setup.Log!.Length;
+            CountLog(durable!);
             loop.Ready(this);
         }
         else
         {
             Stop(failure);
         }
+    }
+
+    private void CountLog(DurableCore logged)
+    {
+        (Counters.Flushes, Counters.LogBytes) = (logged.Flushes, setup.Log!.Length);
+        (Counters.Snapshots, Counters.SnapshotBytes) = (logged.Snapshots, logged.SnapshotBytes);
     }
 
     private void Notify()

@@ -23,6 +23,18 @@ internal sealed class PartyCore(Principal me, string? role) : INodeCore
     public NodeCounters Counters => default;
 
     /// <inheritdoc/>
+    public string? SnapshotObstacle => null;
+
+    /// <inheritdoc/>
+    public byte[] SaveSnapshot() => [];
+
+    /// <inheritdoc/>
+    public void Rebuild() { }
+
+    /// <inheritdoc/>
+    public TimeSpan LoadSnapshot(ReadOnlySpan<byte> snapshot) => TimeSpan.Zero;
+
+    /// <inheritdoc/>
     public void Start(TimeSpan now) { }
 
     /// <inheritdoc/>

@@ -78,6 +78,15 @@ internal sealed class HostCounters : IDisposable
     /// <summary>How many bytes the log takes.</summary>
     public long LogBytes { get; set; }
 
+    /// <summary>The meter of the node's instruments.</summary>
+    public Meter Meter => meter;
+
+    /// <summary>How many snapshots have replaced the log since the start.</summary>
+    public long Snapshots { get; set; }
+
+    /// <summary>How many bytes of the log are its snapshot.</summary>
+    public long SnapshotBytes { get; set; }
+
     /// <inheritdoc/>
     public void Dispose() => meter.Dispose();
 

@@ -22,6 +22,9 @@ internal sealed class EvidenceStore(int principals, long budget)
     /// <summary>How many statements there is evidence for.</summary>
     public int Count => tokens.Count;
 
+    /// <summary>Each statement with its tokens.</summary>
+    public IEnumerable<KeyValuePair<WireStatement, Token[]>> All => tokens;
+
     /// <summary>Whether one of some tokens is of a scheme.</summary>
     public static bool HasScheme(ReadOnlySpan<Token> tokens, int scheme)
     {

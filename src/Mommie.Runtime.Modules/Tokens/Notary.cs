@@ -17,7 +17,7 @@ namespace Mommie.Runtime.Modules.Tokens;
 /// A message whose sender is not known yet makes a node check <see cref="MostSignaturesOfStrangers"/> signatures at most: what it
 /// cites is looked at only after its sender has answered for all of it, by a token or an authenticated channel.
 /// </remarks>
-public sealed class Notary : INotary, IDisposable
+public sealed class Notary : INotary, IEvidenceHolder, IDisposable
 {
     /// <summary>How many signatures a message can make a node check before its sender is known.</summary>
     public const int MostSignaturesOfStrangers = 5;
@@ -70,6 +70,9 @@ public sealed class Notary : INotary, IDisposable
 
     /// <summary>For how many statements the node holds evidence.</summary>
     public int EvidenceCount => parts.Store.Count;
+
+    IEnumerable<KeyValuePair<WireStatement, Token[]>> IEvidenceHolder.Evidence =>
+        parts.Store.All.Where(e => e.Key.Issuer != principals[parts.Me]);
 
     /// <inheritdoc/>
     /// <exception cref="ArgumentException">The statement has another issuer, the receiver is the node itself, or somebody is not in the plan.</exception>
@@ -129,6 +132,18 @@ public sealed class Notary : INotary, IDisposable
         {
             parts.Store.Forget(issuer, statement);
         }
+    }
+
+    bool IEvidenceHolder.Restore(WireStatement statement, Token token)
+    {
+        var schemes = parts.Lines.Schemes;
+        if ((uint)token.Scheme >= schemes.Count || token.Bytes.Length < schemes[token.Scheme].Mechanism.TokenSize)
+        {
+            return false;
+        }
+
+        parts.Store.Keep(parts.Codec.NumberOf(statement.Issuer), statement, token);
+        return true;
     }
 
     /// <inheritdoc/>

@@ -4,39 +4,46 @@ using Xunit;
 
 namespace Mommie.Cli.Tests.Service;
 
-/// <summary>A log of format 1 replays under the rules of that format, and continues in format 2.</summary>
+/// <summary>A log of format 1 or 2 replays under the rules of its format, and continues in format 3.</summary>
 public sealed class LogMigrationTests
 {
     private const string WordOfS2 = "02003b010100000002000000010000000200000001";
     private const string Mac = "010000001304478a14582d2e021141dd41d2e419c553b9063d15287c13f5455de927862000000000";
 
-    // Recorded from a format 1 node, but for the last line: a message that the RETIRE filters, which is logged if it shares a batch.
+    // Word(x), which the RETIRE filters in format 1. Such a message is logged if it shares a batch.
+    private const string Filtered = $"{WordOfS2}78{Mac}0600";
+
+    // Recorded from a format 1 node.
     private const string Format1 =
         "01ba8ece010600" // start
         + $"{WordOfS2}62{Mac}05f7ffc10806000785a7900d9e6f87a8" // Word(b) leads to said(b)
-        + "030806666f726765740105c6ae8d0d060107efd6295a7b91616c" // forget(s2)
-        + $"{WordOfS2}78{Mac}0600"; // Word(x) has no effect
+        + "030806666f726765740105c6ae8d0d060107efd6295a7b91616c"; // forget(s2)
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Old_entries_keep_their_rules_and_new_ones_do_not(bool isMigrationTorn)
+    [InlineData(Format1 + Filtered, false)]
+    [InlineData(Format1 + Filtered, true)]
+    [InlineData("0902" + Format1, true)]
+    public async Task Old_entries_keep_their_rules_and_new_ones_do_not(string entries, bool isMigrationTorn)
     {
         await using var cluster = new RelayCluster();
         var path = cluster.Files.PathOf("keys", "s1", "log");
-        int length;
+        Guid incarnation;
         using (var log = OpenLog(cluster))
         {
             Assert.Empty(log.Read());
-            await log.WriteAsync(Convert.FromHexString(Format1));
-            length = (int)log.Length;
+            await log.WriteAsync(Convert.FromHexString(entries));
+            incarnation = log.Incarnation;
         }
 
-        var old = File.ReadAllBytes(path);
         if (isMigrationTorn)
         {
-            Assert.Equal(ExitCode.Ok, cluster.Shell("s1", "").Code);
-            File.WriteAllBytes(path, File.ReadAllBytes(path)[..(length + 29)]);
+            using (var log = OpenLog(cluster))
+            {
+                Assert.Single(log.Read());
+                await log.WriteAsync(Convert.FromHexString("0903"));
+            }
+
+            File.WriteAllBytes(path, File.ReadAllBytes(path)[..^9]);
         }
 
         await cluster.StartAsync("s2");
@@ -48,8 +55,10 @@ public sealed class LogMigrationTests
             Assert.Equal((ExitCode.Ok, $"s1 said({word})\n"), (outcome.Code, outcome.Output));
         }
 
-        // The header holds the incarnation.
-        Assert.Equal(old, File.ReadAllBytes(path)[..old.Length]);
+        // An orderly stop leaves only a snapshot.
+        using var migrated = OpenLog(cluster);
+        Assert.Equal(incarnation, migrated.Incarnation);
+        Assert.Equal("09030F", Convert.ToHexString(Assert.Single(migrated.Read()).Span[..3]));
     }
 
     private static IStatementLog OpenLog(RelayCluster cluster)

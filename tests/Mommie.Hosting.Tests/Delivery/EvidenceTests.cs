@@ -17,7 +17,7 @@ public sealed class EvidenceTests
     {
         var evidence = new Evidence(notary);
         List<Action> waiting = [() => evidence.Retire(Said)];
-        evidence.Hold(Said, waiting.Add);
+        evidence.Hold(Said, pinned => waiting.Add(() => evidence.Unpin(pinned)));
         waiting.ForEach(effect => effect());
         AssertKeptUntilRetired(evidence);
     }

@@ -106,11 +106,11 @@ public sealed class LogFuzzTests : IDisposable
         var setup = cluster.Setup(cluster.Clients[0]) with
         {
             Log = new GivenLog([
-                [(byte)EntryKind.Format, 3],
+                [(byte)EntryKind.Format, 4],
             ]),
         };
         Assert.Contains(
-            "has format 3",
+            "has format 4",
             (await Assert.ThrowsAsync<LogException>(() => cluster.StartAsync(setup))).Message
         );
     }
@@ -146,7 +146,7 @@ public sealed class LogFuzzTests : IDisposable
         return [.. disk.Open().Read().Append(more.Written).SelectMany(g => g.ToArray())];
     }
 
-    private static byte[] Mutate(byte[] bytes, Random random)
+    internal static byte[] Mutate(byte[] bytes, Random random)
     {
         for (var count = random.Next(1, 4); count > 0 && bytes.Length > 0; count--)
         {
@@ -161,7 +161,7 @@ public sealed class LogFuzzTests : IDisposable
                 2 => [.. bytes[..end], .. bytes[start..]],
                 3 => [.. bytes[..start], .. noise, .. bytes[end..]],
                 4 => [.. bytes[..start], .. Enumerable.Repeat((byte)0xFF, random.Next(1, 11)), .. bytes[start..]],
-                5 => [.. bytes[..start], (byte)random.Next(14), .. bytes[(start + 1)..]],
+                5 => [.. bytes[..start], (byte)random.Next(17), .. bytes[(start + 1)..]],
                 _ => [.. bytes[..start], (byte)(bytes[start] ^ (1 << random.Next(8))), .. bytes[(start + 1)..]],
             };
         }
@@ -169,7 +169,7 @@ public sealed class LogFuzzTests : IDisposable
         return bytes;
     }
 
-    private sealed class GivenLog(IEnumerable<byte[]> groups) : IStatementLog
+    internal sealed class GivenLog(IEnumerable<byte[]> groups) : IStatementLog
     {
         public Guid Incarnation => Guid.Empty;
 

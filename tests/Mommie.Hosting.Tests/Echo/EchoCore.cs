@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Mommie.Runtime;
 using Mommie.Runtime.Nodes;
 
@@ -19,9 +20,37 @@ internal abstract class EchoCore(Principal me, string role, int type, INodeHost 
 
     public NodeCounters Counters => new(firings, 0, 0, arrived.Count);
 
+    public bool TakesSnapshots { get; init; }
+
+    public string? SnapshotObstacle => TakesSnapshots ? null : "this test wants none";
+
     protected INodeHost Host => host;
 
     public void Start(TimeSpan now) { }
+
+    public byte[] SaveSnapshot() => JsonSerializer.SerializeToUtf8Bytes(Save() with { Firings = firings });
+
+    public void Rebuild() { }
+
+    public TimeSpan LoadSnapshot(ReadOnlySpan<byte> snapshot)
+    {
+        try
+        {
+            var state = JsonSerializer.Deserialize<EchoState>(snapshot)!;
+            firings = state.Firings;
+            Load(state);
+            return TimeSpan.Zero;
+        }
+        catch (Exception e)
+        {
+            throw new SnapshotException(e.Message);
+        }
+    }
+
+    public ReadOnlyMemory<byte> EncodeOutput(NodeCall output) => BitConverter.GetBytes((long)output.Arguments[0]);
+
+    public NodeCall? DecodeOutput(ReadOnlySpan<byte> bytes) =>
+        bytes.Length == sizeof(long) ? new("answer", [BitConverter.ToInt64(bytes)]) : null;
 
     public Intake Deliver(WireStatement statement, bool cited)
     {
@@ -72,6 +101,16 @@ internal abstract class EchoCore(Principal me, string role, int type, INodeHost 
     public string? ApplicationState() => null;
 
     protected abstract void Take(WireStatement statement);
+
+    protected abstract EchoState Save();
+
+    protected abstract void Load(EchoState state);
+}
+
+/// <summary>The snapshot of either node.</summary>
+internal sealed record EchoState(long? Number, long[] Calls, Dictionary<string, long> ByPrincipal)
+{
+    public long Firings { get; init; }
 }
 
 internal sealed class ClientCore(Principal me, ValueSet<Principal> replicas, INodeHost host)
@@ -102,6 +141,20 @@ internal sealed class ClientCore(Principal me, ValueSet<Principal> replicas, INo
     public override IReadOnlyList<(string Name, string Value)> Variables() =>
         [("open", open is null ? "NIL" : EchoProgram.NumberOf(open).ToString())];
 
+    protected override EchoState Save() =>
+        new(
+            open is null ? null : EchoProgram.NumberOf(open),
+            [.. calls.Select(c => (long)c.Arguments[0])],
+            replies.ToDictionary(r => r.Issuer.Name, r => r.Number)
+        );
+
+    protected override void Load(EchoState state)
+    {
+        open = state.Number is { } number ? EchoProgram.Statement(Me, replicas, EchoProgram.Request, number) : null;
+        Array.ForEach(state.Calls, call => calls.Enqueue(EchoProgram.AskFor(call)));
+        replies.UnionWith(state.ByPrincipal.Select(r => (new Principal(r.Key), r.Value)));
+    }
+
     protected override void Take(WireStatement statement)
     {
         var number = EchoProgram.NumberOf(statement);
@@ -127,6 +180,18 @@ internal sealed class ReplicaCore(Principal me, Action<long>? application, INode
     private long served;
 
     public override IReadOnlyList<(string Name, string Value)> Variables() => [("served", served.ToString())];
+
+    protected override EchoState Save() =>
+        new(served, [], answers.ToDictionary(a => a.Key.Name, a => EchoProgram.NumberOf(a.Value)));
+
+    protected override void Load(EchoState state)
+    {
+        served = state.Number!.Value;
+        foreach (var (client, number) in state.ByPrincipal)
+        {
+            answers[new(client)] = EchoProgram.Statement(Me, [new(client)], EchoProgram.Reply, number);
+        }
+    }
 
     protected override void Take(WireStatement statement)
     {

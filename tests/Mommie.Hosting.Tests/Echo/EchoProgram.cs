@@ -27,6 +27,8 @@ internal sealed class EchoProgram : NodeProgram
     /// <summary>What the last node was made with.</summary>
     public NodeSetting? Setting { get; private set; }
 
+    public bool TakesSnapshots { get; init; }
+
     public static NodeCall AskFor(long number) => new("ask", [number]);
 
     public override INodeCore Create(NodeSetting setting, Principal me, object? application, INodeHost host)
@@ -34,7 +36,10 @@ internal sealed class EchoProgram : NodeProgram
         Setting = setting;
         return setting.Members["C"].Contains(me)
             ? new ClientCore(me, ValueSet.Create<Principal>([.. setting.Members["R"]]), host)
-            : new ReplicaCore(me, application as Action<long>, host);
+            {
+                TakesSnapshots = TakesSnapshots,
+            }
+            : new ReplicaCore(me, application as Action<long>, host) { TakesSnapshots = TakesSnapshots };
     }
 
     public static WireStatement Statement(Principal issuer, ValueSet<Principal> verifiers, int type, long number)

@@ -85,8 +85,11 @@ internal sealed class Staging(
     }
 
     /// <summary>The number of the first publication that a verifier is to get by stages; null where there is none.</summary>
-    public long? FirstFor(Outbox verifier) =>
-        staged.Values.SelectMany(s => s).Where(s => s.Left.Contains(verifier)).Min(s => (long?)s.Publication.Number);
+    public long? FirstFor(Outbox verifier) => PendingFor(verifier).Min(p => (long?)p.Number);
+
+    /// <summary>The publications that a verifier is to get by stages.</summary>
+    public IEnumerable<Publication> PendingFor(Outbox verifier) =>
+        staged.Values.SelectMany(s => s).Where(s => s.Left.Contains(verifier)).Select(s => s.Publication);
 
     /// <summary>Everything that a verifier was to get by stages, which travels to it no more.</summary>
     public List<Publication> Release(Outbox verifier)

@@ -35,6 +35,12 @@ public sealed class Attestations
     /// <summary>How many statements this node attests and has not published yet.</summary>
     public int Owed => owed.Count;
 
+    /// <summary>The attestations that <see cref="TakeOwed"/> will return; a snapshot saves and restores them.</summary>
+    internal List<WireStatement> Unpublished => owed;
+
+    /// <summary>For each principal, the names of the statements that it has attested, oldest first.</summary>
+    internal IReadOnlyList<IReadOnlyCollection<string>> Attested => order;
+
     /// <summary>Says who has to be told of a statement beside its verifiers, so that they can attest it.</summary>
     /// <param name="statement">A statement of this node.</param>
     /// <returns>The principals.</returns>
@@ -131,6 +137,9 @@ public sealed class Attestations
         Awaited = name;
         return false;
     }
+
+    /// <summary>Restores an element of <see cref="Attested"/>.</summary>
+    internal void Restore(int attester, string name) => Note(attester, name);
 
     private static string NameOf(in StatementText text) => Convert.ToHexString(SHA256.HashData(text.Whole));
 
