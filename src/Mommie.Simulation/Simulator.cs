@@ -33,6 +33,7 @@ public static class Simulator
                 Steps = result.Steps + Math.Max(run.Steps, 1),
                 Firings = result.Firings + run.Firings,
                 Restarts = result.Restarts + run.Restarts,
+                Snapshots = result.Snapshots + run.Snapshots,
                 Attacked = result.Attacked + (run.IsAttacked ? 1 : 0),
                 Calls = result.Calls + run.Calls.Made,
                 Answered = result.Answered + run.Calls.Answered,
@@ -92,6 +93,9 @@ public sealed record SimulationResult
 
     /// <summary>How often a node has gone on from its log.</summary>
     public long Restarts { get; init; }
+
+    /// <summary>How often a snapshot has replaced a log.</summary>
+    public long Snapshots { get; init; }
 
     /// <summary>In how many runs somebody forged.</summary>
     public long Attacked { get; init; }

@@ -1,3 +1,4 @@
+using Mommie.Runtime;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Simulation;
@@ -34,6 +35,9 @@ internal sealed class LyingCore(INodeCore core, INodeHost host, Lies lies, Dice 
 
         return intake;
     }
+
+    /// <inheritdoc/>
+    public override Intake DeliverCited(WireStatement statement, Principal citer) => Deliver(statement, cited: true);
 
     /// <inheritdoc/>
     public override void Advance(TimeSpan time)

@@ -17,13 +17,20 @@ internal sealed record Happening(Principal Node, WireStatement? Statement, bool 
     /// <summary>Whether the node kept the statement, and did not hold it before.</summary>
     internal bool IsNew { get; init; }
 
+    /// <summary>Who cited the statement, and is charged for it.</summary>
+    internal Principal? Citer { get; init; }
+
+    /// <summary>Whether the turn ends in a snapshot, which may change the order of later firings.</summary>
+    internal bool Rebuilds { get; init; }
+
     /// <summary>Gives it to a core.</summary>
     /// <returns>Whether the core was given something new, or fired.</returns>
     internal bool Give(INodeCore core, Watch watch)
     {
         if (Statement is not null)
         {
-            return core.Deliver(Statement, IsCited) == Intake.Held;
+            return (Citer is { } citer ? core.DeliverCited(Statement, citer) : core.Deliver(Statement, IsCited))
+                == Intake.Held;
         }
 
         if (Call is not null)
@@ -36,7 +43,11 @@ internal sealed record Happening(Principal Node, WireStatement? Statement, bool 
         try
         {
             core.Advance(Time);
-            core.Run();
+            if (!core.Run() && Rebuilds)
+            {
+                core.Rebuild();
+                return true;
+            }
         }
         catch (NodeStoppedException e)
         {
@@ -58,6 +69,29 @@ internal sealed class TapedCore(INodeCore core, Action<Happening> tape) : CoreAr
         var intake = base.Deliver(statement, cited);
         tape(new(Me, statement, cited, null, default) { IsNew = intake == Intake.Held });
         return intake;
+    }
+
+    /// <inheritdoc/>
+    public override Intake DeliverCited(WireStatement statement, Principal citer)
+    {
+        var intake = base.DeliverCited(statement, citer);
+        tape(new(Me, statement, true, null, default) { IsNew = intake == Intake.Held, Citer = citer });
+        return intake;
+    }
+
+    /// <inheritdoc/>
+    public override byte[] SaveSnapshot()
+    {
+        var snapshot = base.SaveSnapshot();
+        tape(new(Me, null, false, null, now) { Rebuilds = true });
+        return snapshot;
+    }
+
+    /// <inheritdoc/>
+    public override void Rebuild()
+    {
+        base.Rebuild();
+        tape(new(Me, null, false, null, now) { Rebuilds = true });
     }
 
     /// <inheritdoc/>

@@ -8,6 +8,7 @@ internal sealed class Machine(string name, Shadow shadow, Scheduler scheduler, W
 {
     private readonly SimulatedDisk disk = new(name + "/log", dice.Other(1));
     private readonly TimeSpan flushTime = dice.Between(weather.Latency / 30, weather.Latency);
+    private readonly Dice compactions = dice.Other(2);
     private SimulatedLog? log;
     private bool isDamaged;
 
@@ -17,9 +18,15 @@ internal sealed class Machine(string name, Shadow shadow, Scheduler scheduler, W
     /// <summary>How often the node has gone on from its log.</summary>
     internal int Restarts { get; private set; }
 
+    /// <summary>The size at which its log is compacted: from a few groups to more than a run writes.</summary>
+    internal long LogBytes { get; } = 256L << (2 * dice.Other(3).Next(6));
+
+    /// <inheritdoc cref="Shadow.Snapshots"/>
+    internal int Snapshots => shadow.Snapshots;
+
     /// <summary>Opens the log for one start of the node.</summary>
     internal IStatementLog OpenLog(ILoop loop) =>
-        log = new(disk, shadow, finish => loop.After(flushTime * (0.5 + dice.Share()), finish));
+        log = new(disk, shadow, compactions, finish => loop.After(flushTime * (0.5 + dice.Share()), finish));
 
     /// <summary>The process is killed, the power fails, or the disk fills up or is damaged.</summary>
     /// <param name="mayStayAway">Whether FAULTS lets the node stop for good, which it does when its log is damaged.</param>
@@ -44,7 +51,7 @@ internal sealed class Machine(string name, Shadow shadow, Scheduler scheduler, W
                 Crash();
                 if (isDamaged)
                 {
-                    disk.Damage((int)log!.Length);
+                    disk.Log.Damage((int)log!.Length);
                 }
 
                 break;

@@ -5,15 +5,19 @@ namespace Mommie.Simulation;
 
 /// <summary>
 /// A second core of a node with a log. It never fails, and is given each input of the node when that is on disk. INVARIANTs are
-/// about this core: a firing that a crash can take back has not happened yet. A node that starts again has to be like it.
+/// about this core: a firing that a crash can take back has not happened yet. A node that starts again has to be like it,
+/// and to go on like it. The shadow never loads a snapshot, so it is the oracle for those, too.
 /// </summary>
-internal sealed class Shadow : INodeHost
+internal sealed class Shadow
 {
     private readonly INodeCore core;
     private readonly Watch watch;
     private readonly StatementWatch statements;
-    private readonly List<Happening> waiting = [];
+    private readonly EffectRecorder recorder;
+    private readonly List<(Happening Input, List<object> Effects)> waiting = [];
+    private readonly List<(ReadOnlyMemory<byte> Bytes, int Groups, List<WireStatement> Believed)> snapshots = [];
     private readonly List<string> outputs = [];
+    private List<WireStatement> believedAtSave = [];
     private int flushing;
     private int groups;
     private int told;
@@ -27,22 +31,30 @@ internal sealed class Shadow : INodeHost
     internal Shadow(Func<INodeHost, INodeCore> create, Watch watch, StatementWatch statements)
     {
         (this.watch, this.statements) = (watch, statements);
-        core = create(this);
+        recorder = new(null) { Emitted = outputs.Add };
+        core = create(recorder);
         core.Start(TimeSpan.Zero);
     }
 
-    /// <summary>Follows the core that the node runs on.</summary>
-    internal INodeCore Follow(INodeCore own) =>
-        node = new TapedCore(
-            own,
+    /// <summary>How many snapshots have replaced the node's log.</summary>
+    internal int Snapshots { get; private set; }
+
+    /// <summary>Makes the core that the node runs on, and follows it.</summary>
+    internal INodeCore Follow(Func<INodeHost, INodeCore> create, INodeHost host)
+    {
+        var own = new EffectRecorder(host);
+        return node = new TapedCore(
+            create(own),
             happening =>
             {
                 if (isLive)
                 {
-                    waiting.Add(happening);
+                    waiting.Add((happening, own.Effects = []));
+                    believedAtSave = happening.Rebuilds ? statements.BelievedBy(core.Me) : believedAtSave;
                 }
             }
         );
+    }
 
     /// <summary>All that the node was given is on its way to the disk.</summary>
     internal void BeginFlush() => flushing = waiting.Count;
@@ -54,6 +66,33 @@ internal sealed class Shadow : INodeHost
         Play(flushing);
     }
 
+    /// <summary>The log is about to be replaced by the snapshot that was saved last.</summary>
+    internal void BeginCompaction(ReadOnlyMemory<byte> snapshot) => snapshots.Add((snapshot, groups, believedAtSave));
+
+    /// <summary>It was, and no older snapshot can come back.</summary>
+    internal void EndCompaction()
+    {
+        Snapshots++;
+        snapshots.RemoveRange(0, snapshots.Count - 1);
+    }
+
+    /// <summary>The node starts from a snapshot: it has to have evidence for all that it believed then.</summary>
+    /// <returns>How many groups the snapshot stands for.</returns>
+    internal int Load(ReadOnlySpan<byte> snapshot)
+    {
+        for (var i = snapshots.Count - 1; i >= 0; i--)
+        {
+            if (snapshot.SequenceEqual(snapshots[i].Bytes.Span))
+            {
+                statements.Recover(core.Me, snapshots[i].Believed);
+                return snapshots[i].Groups;
+            }
+        }
+
+        Broken("starts from a snapshot that a later one has replaced");
+        return 0;
+    }
+
     /// <summary>The node had to stop: what led to that belongs to the run.</summary>
     internal void CatchUp() => Play(waiting.Count);
 
@@ -61,7 +100,7 @@ internal sealed class Shadow : INodeHost
     internal void Crash()
     {
         isLive = false;
-        statements.Lose(core.Me, waiting.Where(h => h.IsNew).Select(h => h.Statement!));
+        statements.Lose(core.Me, waiting.Select(w => w.Input).Where(h => h.IsNew).Select(h => h.Statement!));
     }
 
     /// <summary>The node starts, and finds so many groups in its log.</summary>
@@ -110,15 +149,6 @@ internal sealed class Shadow : INodeHost
     /// <summary>The node does not keep its duty.</summary>
     internal void Broken(string how) => watch.Broken("DURABLE", $"{core.Me} {how}");
 
-    /// <inheritdoc/>
-    public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing) { }
-
-    /// <inheritdoc/>
-    public void Emit(NodeCall output) => outputs.Add(output.ToString());
-
-    /// <inheritdoc/>
-    public void Retire(WireStatement statement) { }
-
     private static IEnumerable<(string Name, string Value)> StateOf(INodeCore core) =>
         [
             .. core.Variables(),
@@ -132,7 +162,13 @@ internal sealed class Shadow : INodeHost
     {
         for (var i = 0; i < count && watch.Violation is null; i++)
         {
-            waiting[i].Give(core, watch);
+            var (input, effects) = waiting[i];
+            recorder.Effects = [];
+            input.Give(core, watch);
+            if (watch.Violation is null && !effects.SequenceEqual(recorder.Effects))
+            {
+                Broken("publishes, retires or emits something else than it would have without its restarts");
+            }
         }
 
         waiting.RemoveRange(0, count);

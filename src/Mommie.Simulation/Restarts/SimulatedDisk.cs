@@ -2,92 +2,84 @@ using Mommie.Runtime.Modules.Logs;
 
 namespace Mommie.Simulation;
 
-/// <summary>A file in memory that loses what was not flushed, fills up, and is damaged, as dice say.</summary>
-internal sealed class SimulatedDisk(string name, Dice dice) : ILogStorage
+/// <summary>A directory in memory that fills up, and loses the writes and renames that were not synced.</summary>
+internal sealed class SimulatedDisk : ILogDirectory
 {
-    private const int Sector = 24;
+    private readonly Dice dice;
+    private SimulatedFile? replacement;
 
-    private byte[] bytes = new byte[1024];
-    private int length;
-    private int flushed;
+    // The file that has the log's name after a power failure, unless a rename reached the disk by itself.
+    private SimulatedFile syncedLog;
+
+    internal SimulatedDisk(string name, Dice dice)
+    {
+        (Name, this.dice) = (name, dice);
+        Log = syncedLog = new(this, dice);
+    }
 
     /// <inheritdoc/>
-    public string Name => name;
+    public bool HasReplacement => replacement is not null;
 
-    /// <inheritdoc/>
-    public long Length => length;
+    /// <summary>The name of the log, for messages.</summary>
+    internal string Name { get; }
+
+    /// <summary>The file that has that name.</summary>
+    internal SimulatedFile Log { get; private set; }
 
     /// <summary>Whether a write stores a part of its bytes, and fails.</summary>
     internal bool IsFull { get; set; }
 
-    /// <summary>Whether the process ends in its next flush: that throws <see cref="OperationCanceledException"/>.</summary>
-    internal bool EndsInFlush { get; set; }
+    /// <summary>
+    /// How many more flushes, renames and syncs the process gets done; null for no limit. The next one throws
+    /// <see cref="OperationCanceledException"/>.
+    /// </summary>
+    internal int? StepsLeft { get; set; }
 
     /// <inheritdoc/>
-    public int Read(long at, Span<byte> into)
+    public ILogStorage OpenLog() => Log;
+
+    /// <inheritdoc/>
+    public ILogStorage OpenReplacement() => replacement ??= new(this, dice);
+
+    /// <inheritdoc/>
+    public void DeleteReplacement() => replacement = null;
+
+    /// <inheritdoc/>
+    public void Rename()
     {
-        var count = (int)Math.Clamp(length - at, 0, into.Length);
-        bytes.AsSpan((int)Math.Min(at, length), count).CopyTo(into);
-        return count;
+        Step();
+        (Log, replacement) = (replacement!, null);
     }
 
     /// <inheritdoc/>
-    public void Write(long at, ReadOnlySpan<byte> from)
+    public void Sync()
     {
-        var fitting = IsFull ? from[..dice.Next(from.Length + 1)] : from;
-        length = Math.Max(length, (int)at + fitting.Length);
-        if (length > bytes.Length)
-        {
-            Array.Resize(ref bytes, 2 * length);
-        }
-
-        fitting.CopyTo(bytes.AsSpan((int)at));
-        if (IsFull)
-        {
-            throw new IOException("No space left on device");
-        }
+        Step();
+        syncedLog = Log;
     }
-
-    /// <inheritdoc/>
-    public void Flush() => flushed = EndsInFlush ? throw new OperationCanceledException() : length;
-
-    /// <inheritdoc/>
-    public void Cut(long to) => (length, flushed) = ((int)to, Math.Min(flushed, (int)to));
 
     /// <inheritdoc/>
     public void Dispose() { }
 
-    /// <summary>What was not flushed is lost, torn, wrong in the middle, or there after all.</summary>
-    internal void LosePower()
+    /// <summary>Counts towards <see cref="StepsLeft"/>.</summary>
+    internal void Step()
     {
-        switch (length == flushed ? 0 : dice.Next(4))
+        if (--StepsLeft < 0)
         {
-            case 0:
-                length = flushed;
-                break;
-            case 1:
-                length = dice.Next(flushed, length);
-                break;
-            case 2:
-                bytes[dice.Next(flushed, length)] ^= 0xFF;
-                break;
+            throw new OperationCanceledException();
         }
-
-        flushed = length;
     }
 
-    /// <summary>A byte changes, or a write goes to the wrong place; often near the end, where it looks like a torn write.</summary>
-    /// <param name="end">Up to where the node has relied on the file.</param>
-    internal void Damage(int end)
+    /// <summary>The power fails.</summary>
+    internal void LosePower()
     {
-        var at = end - Sector - dice.Next(dice.Next(2) == 0 ? Sector : end - Sector);
-        if (dice.Next(2) == 0)
+        if (Log != syncedLog && dice.Next(2) == 0)
         {
-            bytes[at] ^= 0xFF;
+            (Log, replacement) = (syncedLog, Log);
         }
-        else
-        {
-            bytes.AsSpan(dice.Next(end - Sector), Sector).CopyTo(bytes.AsSpan(at));
-        }
+
+        syncedLog = Log;
+        Log.LosePower();
+        replacement?.LosePower();
     }
 }

@@ -22,10 +22,34 @@ internal abstract class CoreAround(INodeCore core) : INodeCore
     public NodeCounters Counters => core.Counters;
 
     /// <inheritdoc/>
+    public string? SnapshotObstacle => core.SnapshotObstacle;
+
+    /// <inheritdoc/>
+    public IEnumerable<WireStatement> HeldStatements => core.HeldStatements;
+
+    /// <inheritdoc/>
     public void Start(TimeSpan now) => core.Start(now);
 
     /// <inheritdoc/>
+    public virtual byte[] SaveSnapshot() => core.SaveSnapshot();
+
+    /// <inheritdoc/>
+    public virtual void Rebuild() => core.Rebuild();
+
+    /// <inheritdoc/>
+    public TimeSpan LoadSnapshot(ReadOnlySpan<byte> snapshot) => core.LoadSnapshot(snapshot);
+
+    /// <inheritdoc/>
+    public ReadOnlyMemory<byte> EncodeOutput(NodeCall output) => core.EncodeOutput(output);
+
+    /// <inheritdoc/>
+    public NodeCall? DecodeOutput(ReadOnlySpan<byte> bytes) => core.DecodeOutput(bytes);
+
+    /// <inheritdoc/>
     public virtual Intake Deliver(WireStatement statement, bool cited) => core.Deliver(statement, cited);
+
+    /// <inheritdoc/>
+    public virtual Intake DeliverCited(WireStatement statement, Principal citer) => core.DeliverCited(statement, citer);
 
     /// <inheritdoc/>
     public virtual void Call(NodeCall call) => core.Call(call);

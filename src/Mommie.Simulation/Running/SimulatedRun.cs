@@ -132,6 +132,9 @@ internal sealed class SimulatedRun
     /// <summary>How often a node has gone on from its log.</summary>
     internal int Restarts => machines.Sum(m => m.Restarts);
 
+    /// <summary>How often a snapshot has replaced a log.</summary>
+    internal int Snapshots => machines.Sum(m => m.Snapshots);
+
     /// <summary>All that honest nodes were given.</summary>
     internal List<Happening> Tape { get; } = [];
 
@@ -298,9 +301,14 @@ internal sealed class SimulatedRun
     {
         var watched = SetupOf(me, new SimulatedProgram(system.Program, Watched), null!);
         var shadow = new Shadow(watched.CreateCore, watch, statements);
-        var program = new SimulatedProgram(system.Program, (create, host) => shadow.Follow(create(host)));
+        var program = new SimulatedProgram(system.Program, shadow.Follow);
         var machine = new Machine(me.Name, shadow, scheduler, weather, dice.Other(1));
-        machine.Seat = Place(loop => SetupOf(me, program, NotaryOf(me)) with { Log = machine.OpenLog(loop) }, 0, dice);
+        var limits = watched.Limits with { LogBytes = machine.LogBytes };
+        machine.Seat = Place(
+            loop => SetupOf(me, program, NotaryOf(me)) with { Log = machine.OpenLog(loop), Limits = limits },
+            0,
+            dice
+        );
         machine.Seat.Output += shadow.Told;
         machine.Seat.Failed += cause =>
         {

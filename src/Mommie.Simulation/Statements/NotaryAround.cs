@@ -7,13 +7,19 @@ using Mommie.Runtime.Nodes;
 namespace Mommie.Simulation;
 
 /// <summary>A notary that lets another one do its work.</summary>
-internal abstract class NotaryAround(Notary notary) : INotary, IDisposable
+internal abstract class NotaryAround(Notary notary) : INotary, IEvidenceHolder, IDisposable
 {
     /// <inheritdoc/>
     public Attestations? Attestations => notary.Attestations;
 
     /// <inheritdoc/>
     public IReadOnlyList<TokenCount> TokenCounts => notary.TokenCounts;
+
+    /// <inheritdoc/>
+    public IEnumerable<KeyValuePair<WireStatement, Token[]>> Evidence => ((IEvidenceHolder)notary).Evidence;
+
+    /// <inheritdoc/>
+    public bool Restore(WireStatement statement, Token token) => ((IEvidenceHolder)notary).Restore(statement, token);
 
     /// <inheritdoc/>
     public virtual void Seal(

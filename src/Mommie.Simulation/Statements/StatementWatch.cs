@@ -86,6 +86,14 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
         }
     }
 
+    /// <summary>What a node believes now.</summary>
+    internal List<WireStatement> BelievedBy(Principal me) =>
+        [.. believed.Where(b => b.Item2 == me).Select(b => b.Item1)];
+
+    /// <summary>A node loads a snapshot, and believes again what it did when that was taken.</summary>
+    internal void Recover(Principal me, IEnumerable<WireStatement> statements) =>
+        believed.UnionWith(statements.Select(s => (s, me)));
+
     /// <summary>An honest node has been convinced of a statement.</summary>
     internal void Believe(Principal me, WireStatement statement, bool isCited)
     {

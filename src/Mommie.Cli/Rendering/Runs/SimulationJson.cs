@@ -17,6 +17,7 @@ internal static class SimulationJson
         json.WriteNumber("steps", report.Result.Steps);
         json.WriteNumber("firings", report.Result.Firings);
         json.WriteNumber("restarts", report.Result.Restarts);
+        json.WriteNumber("snapshots", report.Result.Snapshots);
         json.WriteNumber("calls", report.Result.Calls);
         json.WriteNumber("answered", report.Result.Answered);
         json.WriteNumber("stalledRuns", report.Result.Stalled);
