@@ -33,6 +33,9 @@ internal sealed record RunReport
     /// <summary>What was seen of the processes meanwhile.</summary>
     internal required Observations Observed { get; init; }
 
+    /// <summary>What the processes that still ran held at the end; empty if the run was interrupted.</summary>
+    internal IReadOnlyList<Footprint> Footprints { get; init; } = [];
+
     /// <summary>Whether replicas have the same state; null where there is nothing to compare.</summary>
     internal bool? StatesEqual { get; init; }
 

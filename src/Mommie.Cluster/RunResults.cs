@@ -148,9 +148,7 @@ internal sealed class RunResults(Plan plan, RunOptions options, LocalCluster clu
         if (options.LogMode == LogMode.None && Faults.Count > 0)
             yield return "nodes keep no log: one that is started again counts as faulty";
         if (options.LogMode != LogMode.None)
-            yield return Load is { Answered: > 0 } load
-                ? $"the logs of all nodes take {Words.Number(logs)} bytes, {Words.Number(logs / load.Answered)} for each answer"
-                : $"the logs of all nodes take {Words.Number(logs)} bytes";
+            yield return $"the logs of all nodes take {Words.Number(logs)} bytes";
         foreach (var state in states)
         foreach (var (verifier, reason) in state.GivenUp.Where(g => cluster.ProcessOf(g.Key) is { IsLive: true }))
             yield return $"{state.Principal} has given up {verifier}, which {reason}";

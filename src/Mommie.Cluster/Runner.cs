@@ -114,7 +114,9 @@ internal sealed class Runner(RunContext context, RunOptions options, Dialogue us
         var isAtRest =
             !needsRest
             || await rest.WaitAsync(Rest.Short, Loads.Load.Patience, context.Cancel, SteadyStateOf(plan, results));
-        return results.Report(rest.States, isAtRest, context.Cancel.IsCancellationRequested);
+        var isInterrupted = context.Cancel.IsCancellationRequested;
+        var report = results.Report(rest.States, isAtRest, isInterrupted);
+        return isInterrupted ? report : report with { Footprints = await cluster.FootprintsAsync() };
 
         async Task BeginAsync()
         {

@@ -20,7 +20,7 @@ internal sealed class FaultArguments
     private readonly Option<string[]> restarts = Faults(
         "--restart",
         FaultKind.Restart,
-        "Restart a node from its write-ahead log this long after the load starts, killing it first if necessary (repeatable)",
+        "Restart a node from its write-ahead log this long after the load starts, or at its end (r4@end), killing it first if necessary (repeatable)",
         "NAME@TIME",
         "a principal and a time such as r4@5s"
     );

@@ -28,6 +28,9 @@ internal sealed record Fault(
     TimeSpan? For = null
 )
 {
+    /// <summary>The <see cref="At"/> of a restart that happens when the load is over.</summary>
+    internal static readonly TimeSpan End = TimeSpan.MaxValue;
+
     /// <summary>Who fails: <c>r1</c>, or <c>r1 and r2 from r3 and r4</c>.</summary>
     internal string Who => string.Join(" from ", Sides.Select(Words.List));
 
@@ -65,6 +68,7 @@ internal sealed record FaultRecord(Fault Fault, double? Began, double? Ended)
             return $"{who} was started again {Words.Seconds(start)} s after the load began, and took {Words.Seconds(there - start)} s";
         return (Began, Ended) switch
         {
+            (null, _) when Fault.At == Fault.End => $"{who} {was} not {verb}: the run ended early",
             (null, _) =>
                 $"{who} {was} not {verb}{others}: all was over before {Words.Seconds(Fault.At.TotalSeconds)} s",
             ({ } at, null) => $"{who} {was} {verb}{others} {Words.Seconds(at)} s after the load began",

@@ -46,14 +46,19 @@ internal sealed class FaultSchedule(LocalCluster cluster, IReadOnlyList<Fault> p
     internal void Begin()
     {
         clock.Start();
-        running.AddRange(planned.Select(CarryOutAsync));
+        running.AddRange(planned.Where(f => f.At != Fault.End).Select(CarryOutAsync));
     }
 
-    /// <summary>Nothing fails any more, and what was to be mended later is mended.</summary>
+    /// <summary>What was to be mended later is mended, and the restarts that wait for the end happen.</summary>
     internal async Task EndAsync()
     {
         await over.CancelAsync();
         await Task.WhenAll(running);
+        foreach (var fault in planned.Where(f => f.At == Fault.End && clock.IsRunning))
+        {
+            if (!interrupted.IsCancellationRequested)
+                await RestartAsync(fault);
+        }
     }
 
     /// <inheritdoc/>
@@ -67,7 +72,18 @@ internal sealed class FaultSchedule(LocalCluster cluster, IReadOnlyList<Fault> p
     private bool IsAwaited(Fault fault)
     {
         var (began, ended) = times.GetValueOrDefault(fault);
-        return ended is null && (fault.Kind == FaultKind.Restart || (fault.For is not null && began is not null));
+        return ended is null
+            && fault.At != Fault.End
+            && (fault.Kind == FaultKind.Restart || (fault.For is not null && began is not null));
+    }
+
+    private async Task RestartAsync(Fault fault)
+    {
+        var began = clock.Elapsed;
+        Note(fault, (began.TotalSeconds, null));
+        await cluster.RestartAsync(fault.Sides[0][0], began);
+        Note(fault, (began.TotalSeconds, clock.Elapsed.TotalSeconds));
+        Cut();
     }
 
     private async Task CarryOutAsync(Fault fault)
@@ -75,16 +91,13 @@ internal sealed class FaultSchedule(LocalCluster cluster, IReadOnlyList<Fault> p
         await PauseAsync(fault.At);
         if (over.IsCancellationRequested)
             return;
-        var began = clock.Elapsed;
         if (fault.Kind == FaultKind.Restart)
         {
-            Note(fault, (began.TotalSeconds, null));
-            await cluster.RestartAsync(fault.Sides[0][0], began);
-            Note(fault, (began.TotalSeconds, clock.Elapsed.TotalSeconds));
-            Cut();
+            await RestartAsync(fault);
             return;
         }
 
+        var began = clock.Elapsed;
         if (!fault.Principals.Any(p => cluster.ProcessOf(p)!.IsLive))
             return;
         Note(fault, (began.TotalSeconds, null));

@@ -22,7 +22,10 @@ internal static partial class FaultText
             .. match.Groups["who"].Value.Split('/').Select(side => side.Split(',', StringSplitOptions.TrimEntries)),
         ];
         var names = sides.SelectMany(s => s).ToList();
-        if (names.Distinct().Count() < names.Count || Time(match.Groups["at"].Value) is not { } at)
+        var when = match.Groups["at"].Value;
+        if (kind == FaultKind.Restart && when == "end")
+            return new(kind, sides, Fault.End);
+        if (names.Distinct().Count() < names.Count || Time(when) is not { } at)
             return null;
         if (IsMoment(kind))
             return new(kind, sides, at);

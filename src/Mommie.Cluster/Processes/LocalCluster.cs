@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Mommie.Cluster.Measuring;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Plans;
@@ -130,6 +131,22 @@ internal sealed class LocalCluster : IAsyncDisposable
             children.Where(c => c is { IsLive: true, IsPaused: false }).Select(c => c.AskAsync(new StatusOrder()))
         );
         return [.. answers.SelectMany(a => a.Nodes ?? [])];
+    }
+
+    /// <summary>The footprints of the processes that run.</summary>
+    internal async Task<IReadOnlyList<Footprint>> FootprintsAsync()
+    {
+        var all = await Task.WhenAll(children.Where(c => c is { IsLive: true, IsPaused: false }).Select(AskAsync));
+        return [.. all.OfType<Footprint>()];
+
+        static async Task<Footprint?> AskAsync(Child child) =>
+            (await child.AskAsync(new FootprintOrder())).Footprint is { } footprint
+                ? footprint with
+                {
+                    RecoverySeconds = child.Earlier is null ? null : footprint.RecoverySeconds,
+                    RestartSeconds = child.BackAfter?.TotalSeconds,
+                }
+                : null;
     }
 
     /// <inheritdoc/>

@@ -17,6 +17,7 @@ namespace Mommie.Cluster.Processes;
 [JsonDerivedType(typeof(StopLoadOrder), "stopLoad")]
 [JsonDerivedType(typeof(MeasureOrder), "measure")]
 [JsonDerivedType(typeof(CountOrder), "count")]
+[JsonDerivedType(typeof(FootprintOrder), "footprint")]
 [JsonDerivedType(typeof(CutOrder), "cut")]
 internal abstract record Order
 {
@@ -83,6 +84,9 @@ internal sealed record MeasureOrder : Order;
 /// <summary>Asks what the nodes have counted.</summary>
 internal sealed record CountOrder : Order;
 
+/// <summary>Asks for the process's use of memory, disk and processor time; it collects its garbage for that.</summary>
+internal sealed record FootprintOrder : Order;
+
 /// <summary>Cuts nodes off from others, and links them again with everybody else.</summary>
 /// <param name="From">By principal, with whom it cannot talk.</param>
 internal sealed record CutOrder(IReadOnlyDictionary<string, IReadOnlyList<string>> From) : Order;
@@ -110,6 +114,9 @@ internal sealed record Answer(long To) : Message
 
     /// <summary>What the nodes have counted, by principal.</summary>
     public IReadOnlyDictionary<string, Counts>? Counts { get; init; }
+
+    /// <summary>What the process holds.</summary>
+    public Footprint? Footprint { get; init; }
 }
 
 /// <summary>A node notifies its application.</summary>

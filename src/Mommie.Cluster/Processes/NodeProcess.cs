@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using System.Text;
@@ -26,6 +27,7 @@ internal sealed class NodeProcess : IDisposable
     private readonly Dictionary<string, Blockade> blockades = [];
     private ClientGateway? nodes;
     private ClosedLoop? load;
+    private Func<Footprint>? footprint;
 
     private NodeProcess(TextReader orders, TextWriter messages) => (this.orders, this.messages) = (orders, messages);
 
@@ -136,6 +138,8 @@ internal sealed class NodeProcess : IDisposable
                 return new(order.Id);
             case CountOrder:
                 return new(order.Id) { Counts = meters.Read() };
+            case FootprintOrder:
+                return new(order.Id) { Footprint = footprint?.Invoke() };
             case LoadOrder when load is not null:
                 load.Start();
                 return new(order.Id);
@@ -158,6 +162,7 @@ internal sealed class NodeProcess : IDisposable
     {
         AssemblyContext.LoadMechanisms(start.Mechanisms);
         var loaded = LoadedProgram.Load(start.Program, start.HasApplication);
+        var recovery = Stopwatch.StartNew();
         try
         {
             nodes = new ClientGateway([
@@ -182,6 +187,8 @@ internal sealed class NodeProcess : IDisposable
             nodes.Output += Tell;
             _ = WatchAsync(nodes);
             await nodes.StartAsync();
+            var (seconds, cpu) = (recovery.Elapsed.TotalSeconds, Environment.CpuUsage.TotalTime);
+            footprint = () => Footprint.Measure(start.Keys, start.Principals, cpu) with { RecoverySeconds = seconds };
             return null;
         }
         catch (Exception e) when (e is SettingException or SocketException or NodeStoppedException)

@@ -45,6 +45,25 @@ internal static class RunJson
             json.WriteNull("cost");
         JsonRenderer.List(json, "timeline", report.Load?.Timeline ?? [], i => Write(json, i));
         JsonRenderer.List(json, "memory", report.Observed.Memory, m => Write(json, m));
+        JsonRenderer.List(json, "processes", report.Footprints, f => Write(json, f));
+    }
+
+    private static void Write(Utf8JsonWriter json, Footprint footprint)
+    {
+        JsonRenderer.Strings(json, "principals", footprint.Principals);
+        json.WriteNumber("liveHeapBytes", footprint.LiveHeapBytes);
+        json.WriteNumber("directoryBytes", footprint.DirectoryBytes);
+        Seconds(json, "cpuSeconds", footprint.CpuSeconds);
+        Seconds(json, "recoverySeconds", footprint.RecoverySeconds);
+        Seconds(json, "restartSeconds", footprint.RestartSeconds);
+    }
+
+    private static void Seconds(Utf8JsonWriter json, string name, double? seconds)
+    {
+        if (seconds is { } known)
+            json.WriteNumber(name, Math.Round(known, 3));
+        else
+            json.WriteNull(name);
     }
 
     private static void Write(Utf8JsonWriter json, FaultRecord fault)
@@ -60,16 +79,8 @@ internal static class RunJson
         }
 
         json.WriteEndArray();
-        Time("from", fault.Began);
-        Time("to", fault.Ended);
-
-        void Time(string name, double? seconds)
-        {
-            if (seconds is { } known)
-                json.WriteNumber(name, Math.Round(known, 3));
-            else
-                json.WriteNull(name);
-        }
+        Seconds(json, "from", fault.Began);
+        Seconds(json, "to", fault.Ended);
     }
 
     private static void Write(Utf8JsonWriter json, Latency latency)
