@@ -1,0 +1,92 @@
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
+using Mommie.Replication.Clients;
+using Mommie.Replication.Hosting;
+using Mommie.Replication.Messages;
+using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Nodes;
+
+namespace Mommie.Replication;
+
+/// <summary>
+/// Sends commands to a replicated state machine. Each is executed at most once, and the answered ones are linearizable.
+/// Thread-safe: share one instance, which batches concurrent calls.
+/// </summary>
+/// <typeparam name="TCommand">What the state machine executes.</typeparam>
+/// <typeparam name="TResult">What it returns.</typeparam>
+public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
+{
+    private readonly ICodec<TCommand> commands;
+    private readonly ICodec<TResult> results;
+
+    /// <summary>Opens the clients' directories, and connects in the background.</summary>
+    /// <param name="options">The keys, and which clients this process uses.</param>
+    /// <param name="logger">The log.</param>
+    /// <param name="commandCodec">Encodes commands; JSON by default.</param>
+    /// <param name="resultCodec">Decodes results; JSON by default.</param>
+    /// <exception cref="SettingException">A directory is missing, damaged, or in use by another process.</exception>
+    public ReplicatedClient(
+        ReplicationOptions options,
+        ILogger? logger = null,
+        ICodec<TCommand>? commandCodec = null,
+        ICodec<TResult>? resultCodec = null
+    )
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        (commands, results) = (commandCodec ?? Codec.Json<TCommand>(), resultCodec ?? Codec.Json<TResult>());
+        var keys = ServiceDirectory.Read(options.Keys);
+        Connection = new(keys, keys.ClientsFor(options), options, logger ?? NullLogger.Instance);
+    }
+
+    /// <summary>The principals through which this process calls. Each has one batch in flight at a time.</summary>
+    public IReadOnlyList<string> Clients => Connection.Clients;
+
+    internal ServiceConnection Connection { get; }
+
+    /// <summary>Has the replicas execute a command.</summary>
+    /// <param name="command">The command.</param>
+    /// <param name="cancellation">Ends the wait. As after a timeout, the outcome is then unknown.</param>
+    /// <returns>The state machine's result.</returns>
+    /// <exception cref="CallRefusedException">The command cannot be serialised or is too large; it was not sent.</exception>
+    /// <exception cref="CommandRejectedException">The replicas rejected the command.</exception>
+    /// <exception cref="CommandFailedException">The command was executed and has no usable result.</exception>
+    /// <exception cref="ServiceClosedException">A final backup has closed the service.</exception>
+    /// <exception cref="OutcomeUnknownException">No answer came within <see cref="ReplicationOptions.Timeout"/>.</exception>
+    public async Task<TResult> InvokeAsync(TCommand command, CancellationToken cancellation = default)
+    {
+        var result = await Connection
+            .CallAsync(new(CallKind.Command, Encode(command)), cancellation)
+            .ConfigureAwait(false);
+        try
+        {
+            return results.Decode(result.Span);
+        }
+        catch (Exception e) when (e is not OutOfMemoryException)
+        {
+            throw new CommandFailedException(
+                $"the command was executed, but its result cannot be decoded: {e.Message}",
+                e
+            );
+        }
+    }
+
+    /// <summary>Counts the replicas to which this process has a connection.</summary>
+    /// <returns>The number.</returns>
+    public Task<int> CountConnectedAsync() => Connection.ConnectedReplicasAsync();
+
+    /// <summary>Stops the clients. Open calls end with an <see cref="OutcomeUnknownException"/>.</summary>
+    /// <returns>When their logs are closed.</returns>
+    public ValueTask DisposeAsync() => Connection.DisposeAsync();
+
+    private byte[] Encode(TCommand command)
+    {
+        try
+        {
+            return commands.Encode(command);
+        }
+        catch (Exception e) when (e is not OutOfMemoryException)
+        {
+            throw new CallRefusedException($"the command cannot be serialised: {e.Message}", e);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+namespace Mommie.Replication;
+
+/// <summary>
+/// The replicas rejected a command, because the state machine threw this exception or because they cannot decode the command.
+/// </summary>
+/// <param name="message">The reason. A state machine must give the same one at every replica.</param>
+public sealed class CommandRejectedException(string message) : Exception(message);
+
+/// <summary>
+/// A command was executed and has no usable result: the state machine threw an unexpected exception, or the result is too
+/// large or cannot be serialised. Changes that it made to the state stay.
+/// </summary>
+/// <param name="message">What happened.</param>
+/// <param name="cause">The exception at the client, if there was one.</param>
+public sealed class CommandFailedException(string message, Exception? cause = null) : Exception(message, cause);
+
+/// <summary>A final backup has closed the service. The command was not executed.</summary>
+/// <param name="message">The reason.</param>
+public sealed class ServiceClosedException(string message) : Exception(message);
+
+/// <summary>
+/// No answer came in time, or the client stopped while it waited. The command may have been executed, or may be later, at
+/// most once.
+/// </summary>
+/// <param name="message">What happened.</param>
+/// <param name="cause">What stopped the client, if anything did.</param>
+public sealed class OutcomeUnknownException(string message, Exception? cause = null) : TimeoutException(message, cause);

@@ -1,0 +1,28 @@
+using Mommie.Runtime.Hosting;
+
+namespace Mommie.Replication;
+
+/// <summary>Which part of a replicated service runs in this process. It can be bound from configuration.</summary>
+public sealed record ReplicationOptions
+{
+    /// <summary>The directory with a subdirectory of keys and data for each principal. Its keys select the protocol.</summary>
+    public string Keys { get; init; } = "keys";
+
+    /// <summary>The replica to host. If null, all those in <see cref="Keys"/> are hosted, which suits development.</summary>
+    public string? Replica { get; init; }
+
+    /// <summary>
+    /// The clients through which this process calls; no other process may use them. By default, up to four of those in
+    /// <see cref="Keys"/> except the operator's, which are dealt out among the replicas if <see cref="Replica"/> is set.
+    /// </summary>
+    public IReadOnlyList<string> Clients { get; init; } = [];
+
+    /// <summary>How long a call waits for its answer.</summary>
+    public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>Whether nodes keep a write-ahead log, as they do by default. Without one they cannot restart.</summary>
+    public LogMode LogMode { get; init; } = LogMode.Group;
+
+    /// <summary>Quotas and connection timeouts.</summary>
+    public HostLimits Limits { get; init; } = new();
+}

@@ -1,0 +1,81 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Mommie.Replication.Hosting;
+using Mommie.Replication.Replicas;
+using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Nodes;
+
+namespace Mommie.Replication;
+
+/// <summary>
+/// Runs replicas and clients in a .NET host. Commands and results are JSON unless an <see cref="ICodec{T}"/> is registered
+/// for their type. If a node has to stop, the host exits with <see cref="NodeService.StoppedExitCode"/>.
+/// </summary>
+public static class ReplicationServices
+{
+    private const string LogCategory = "Mommie.Replication";
+
+    /// <summary>Hosts a replica of a state machine.</summary>
+    /// <typeparam name="TMachine">The state machine. Each replica gets a new one, with its dependencies injected.</typeparam>
+    /// <typeparam name="TCommand">What it executes.</typeparam>
+    /// <typeparam name="TResult">What it returns.</typeparam>
+    /// <param name="services">The services.</param>
+    /// <param name="options">The keys, and which replica this process hosts.</param>
+    /// <returns>The services.</returns>
+    /// <exception cref="SettingException">There are no keys for that replica.</exception>
+    public static IServiceCollection AddReplica<TMachine, TCommand, TResult>(
+        this IServiceCollection services,
+        ReplicationOptions options
+    )
+        where TMachine : IStateMachine<TCommand, TResult>
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        var keys = ServiceDirectory.Read(options.Keys);
+        foreach (var name in keys.ReplicasFor(options))
+        {
+            services.AddMommieNode(
+                name,
+                provider =>
+                {
+                    var logger = provider.Logger();
+                    var executor = new CommandExecutor<TCommand, TResult>(
+                        ActivatorUtilities.CreateInstance<TMachine>(provider),
+                        provider.GetService<ICodec<TCommand>>() ?? Codec.Json<TCommand>(),
+                        provider.GetService<ICodec<TResult>>() ?? Codec.Json<TResult>(),
+                        name,
+                        logger
+                    );
+                    return ReplicaSetup.Open(keys, name, new(executor, name, keys.Operator, logger), options);
+                }
+            );
+        }
+
+        return services;
+    }
+
+    /// <summary>Registers a <see cref="ReplicatedClient{TCommand, TResult}"/>, which runs as long as the host.</summary>
+    /// <typeparam name="TCommand">What the state machine executes.</typeparam>
+    /// <typeparam name="TResult">What it returns.</typeparam>
+    /// <param name="services">The services.</param>
+    /// <param name="options">The keys, and which clients this process uses.</param>
+    /// <returns>The services.</returns>
+    public static IServiceCollection AddReplicatedClient<TCommand, TResult>(
+        this IServiceCollection services,
+        ReplicationOptions options
+    ) =>
+        services
+            .AddSingleton(provider => new ReplicatedClient<TCommand, TResult>(
+                options,
+                provider.Logger(),
+                provider.GetService<ICodec<TCommand>>(),
+                provider.GetService<ICodec<TResult>>()
+            ))
+            .AddSingleton<IHostedService>(provider => new ClientService(
+                provider.GetRequiredService<ReplicatedClient<TCommand, TResult>>().Connection,
+                provider.GetRequiredService<IHostApplicationLifetime>()
+            ));
+
+    private static ILogger Logger(this IServiceProvider provider) =>
+        provider.GetRequiredService<ILoggerFactory>().CreateLogger(LogCategory);
+}

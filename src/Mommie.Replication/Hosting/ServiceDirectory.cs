@@ -1,0 +1,97 @@
+using Mommie.Replication.Protocols;
+using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Nodes;
+
+namespace Mommie.Replication.Hosting;
+
+/// <summary>A service's key directory: its protocol, its principals, and which of them have their directories here.</summary>
+/// <param name="Root">The directory of all principals, or of a single one.</param>
+/// <param name="Plan">The plan of one principal.</param>
+/// <param name="Protocol">The protocol that the plan is for.</param>
+internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol Protocol)
+{
+    private const int DefaultClientCount = 4;
+
+    public IReadOnlyList<string> Replicas => ServiceProtocol.Replicas(Plan);
+
+    public string Operator => AllClients[^1];
+
+    private IReadOnlyList<string> AllClients => ServiceProtocol.Clients(Plan);
+
+    /// <exception cref="SettingException">The directory holds no keys of a service.</exception>
+    public static ServiceDirectory Read(string root)
+    {
+        try
+        {
+            var file =
+                Directory.Exists(root) && PlanFiles.DirectoriesAt(root) is [var first, ..]
+                    ? Path.Combine(first, KeyFiles.Plan)
+                    : throw new SettingException(
+                        $"there are no keys in {Path.GetFullPath(root)}: make them with ServiceKeys.Create or `mommie keys`"
+                    );
+            return PlanText.TryRead(File.ReadAllBytes(file), out var plan, out var error)
+                ? new(root, plan, ServiceProtocol.Of(plan))
+                : throw new SettingException($"{file} is not a plan: {error}");
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new SettingException($"{root} cannot be read: {e.Message}");
+        }
+    }
+
+    public string DirectoryOf(string name) =>
+        File.Exists(Path.Combine(Root, KeyFiles.Plan)) ? Root : Path.Combine(Root, name);
+
+    public IReadOnlyList<string> ReplicasFor(ReplicationOptions options) =>
+        options.Replica is { } name ? [Member(name, Replicas, "replica")] : Present(Replicas, "replica");
+
+    public IReadOnlyList<string> ClientsFor(ReplicationOptions options)
+    {
+        if (options.Clients.Count > 0)
+        {
+            return [.. options.Clients.Distinct().Select(name => Member(name, AllClients, "client"))];
+        }
+
+        var clients = AllClients.Take(Math.Max(1, AllClients.Count - 1)).ToList();
+        if (options.Replica is { } replica)
+        {
+            var index = Replicas.ToList().IndexOf(Member(replica, Replicas, "replica"));
+            clients = [.. clients.Where((_, i) => i % Replicas.Count == index)];
+        }
+
+        return clients.Count > 0
+            ? [.. Present(clients, "client").Take(DefaultClientCount)]
+            : throw new SettingException(
+                $"the keys in {Root} have no client for {options.Replica}: make them with --members C={Replicas.Count + 1} or more"
+            );
+    }
+
+    public NodeSetup Open(string name, object application, ReplicationOptions options) =>
+        NodeSetup.Open(
+            Protocol.Program,
+            new()
+            {
+                Directory = Root,
+                Self = name,
+                LogMode = options.LogMode,
+                Limits = options.Limits,
+            },
+            application
+        );
+
+    private string Member(string name, IReadOnlyList<string> members, string role) =>
+        members.Contains(name)
+            ? name
+            : throw new SettingException(
+                $"the keys in {Root} have no {role} '{name}', only {string.Join(", ", members)}"
+            );
+
+    private List<string> Present(IReadOnlyList<string> names, string role) =>
+        names.Where(name => File.Exists(Path.Combine(Root, name, KeyFiles.Plan))).ToList() is { Count: > 0 } present
+            ? present
+            : throw new SettingException(
+                $"{Root} holds no {role}'s directory: expected one of {string.Join(", ", names)}"
+            );
+}

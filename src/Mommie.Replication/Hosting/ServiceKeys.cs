@@ -1,0 +1,67 @@
+using System.Net;
+using Mommie.Replication.Protocols;
+using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Nodes;
+
+namespace Mommie.Replication;
+
+/// <summary>The protocols that a service can run on.</summary>
+public enum ReplicationProtocol
+{
+    /// <summary>Three replicas, of which one may crash.</summary>
+    Raft,
+
+    /// <summary>Four replicas, of which one may be Byzantine.</summary>
+    Pbft,
+}
+
+/// <summary>
+/// Makes keys for the default deployments, which were proved when this library was built. Use <c>mommie keys</c> for any
+/// other deployment.
+/// </summary>
+public static class ServiceKeys
+{
+    private const string DefaultAddress = "127.0.0.1:7101";
+
+    /// <summary>Makes a directory for each replica, and for the clients c1 to c5. The last client is the operator's.</summary>
+    /// <param name="directory">Where they go; it must be missing or empty.</param>
+    /// <param name="protocol">The protocol.</param>
+    /// <param name="addresses">
+    /// HOST:PORT of each replica, or only of the first, which the others follow on consecutive ports; 127.0.0.1:7101 by default.
+    /// </param>
+    /// <exception cref="SettingException">An address is invalid, or the directory is in use or cannot be written.</exception>
+    public static void Create(string directory, ReplicationProtocol protocol, params IReadOnlyList<string> addresses)
+    {
+        var plan = ServiceProtocol.Of(protocol).DefaultPlan();
+        var replicas = ServiceProtocol.Replicas(plan);
+        var assigned = replicas
+            .Zip(Expand(addresses.Count > 0 ? addresses : [DefaultAddress], replicas.Count))
+            .ToDictionary();
+        var principals = plan.Principals.Select(p => p with { Address = assigned.GetValueOrDefault(p.Name) });
+        if (KeyDirectories.Create(plan with { Principals = [.. principals] }, directory) is { } problem)
+        {
+            throw new SettingException(problem);
+        }
+    }
+
+    private static List<string> Expand(IReadOnlyList<string> addresses, int count)
+    {
+        var parsed = addresses.Select(Parse).ToList();
+        if (parsed is [var first] && first.Port + count - 1 <= IPEndPoint.MaxPort)
+        {
+            parsed = [.. Enumerable.Range(first.Port, count).Select(port => first with { Port = port })];
+        }
+
+        return parsed.Count == count && parsed.Distinct().Count() == count
+            ? parsed.ConvertAll(address => address.ToString())
+            : throw new SettingException(
+                $"expected {count} different addresses, or the first of {count} consecutive ports; found {string.Join(", ", addresses)}"
+            );
+    }
+
+    private static NodeAddress Parse(string text) =>
+        NodeAddress.Parse(text) is { Port: > 0 } address
+            ? address
+            : throw new SettingException($"expected a host and a port such as {DefaultAddress}, found '{text}'");
+}

@@ -1,0 +1,111 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using System.Security.Cryptography;
+using System.Text;
+using Mommie.Runtime.Wire;
+
+namespace Mommie.Replication.Messages;
+
+/// <summary>How a call ended. The payload of all but <see cref="Ok"/> is a message.</summary>
+internal enum AnswerStatus : byte
+{
+    Ok,
+    Rejected,
+    Failed,
+    Closed,
+}
+
+/// <summary>The answer to one call. Replicas must agree on it byte for byte, so its messages are part of the format.</summary>
+internal readonly record struct Answer(AnswerStatus Status, ReadOnlyMemory<byte> Payload)
+{
+    private const int MaxMessageLength = 4096;
+
+    public int Size => 1 + sizeof(int) + Payload.Length;
+
+    public static Answer Ok(ReadOnlyMemory<byte> payload = default) => new(AnswerStatus.Ok, payload);
+
+    public static Answer Error(AnswerStatus status, string message) =>
+        new(status, Encoding.UTF8.GetBytes(message[..Math.Min(message.Length, MaxMessageLength)]));
+
+    public ReadOnlyMemory<byte> PayloadOrThrow() =>
+        Status switch
+        {
+            AnswerStatus.Ok => Payload,
+            AnswerStatus.Rejected => throw new CommandRejectedException(Encoding.UTF8.GetString(Payload.Span)),
+            AnswerStatus.Closed => throw new ServiceClosedException(Encoding.UTF8.GetString(Payload.Span)),
+            _ => throw new CommandFailedException(Encoding.UTF8.GetString(Payload.Span)),
+        };
+}
+
+/// <summary>Digests of what executing a batch led to; equal at all correct replicas.</summary>
+/// <param name="Position">How many batches had been executed, this one included; 0 for none.</param>
+/// <param name="Answers">A digest of the answers.</param>
+/// <param name="State">A digest of the state; 0 at most positions.</param>
+internal readonly record struct Outcome(long Position, long Answers, long State)
+{
+    public const int Size = 3 * sizeof(long);
+
+    public static Outcome Read(ref ByteCursor cursor) =>
+        new(cursor.ReadInt64(), cursor.ReadInt64(), cursor.ReadInt64());
+
+    public void WriteTo(ArrayBufferWriter<byte> buffer)
+    {
+        buffer.WriteInt64(Position);
+        buffer.WriteInt64(Answers);
+        buffer.WriteInt64(State);
+    }
+}
+
+/// <summary>The protocol's <c>Result</c>. Calls beyond the last answer were not executed, and may be sent again.</summary>
+internal sealed record AnswerBatch(Outcome Outcome, IReadOnlyList<Answer> Answers)
+{
+    public static AnswerBatch Of(long position, long stateDigest, IReadOnlyList<Answer> answers)
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        foreach (var answer in answers)
+        {
+            hash.AppendData([(byte)answer.Status]);
+            hash.AppendData(answer.Payload.Span);
+        }
+
+        return new(new(position, BinaryPrimitives.ReadInt64LittleEndian(hash.GetHashAndReset()), stateDigest), answers);
+    }
+
+    /// <summary>Reads only the outcome; null if the result is malformed.</summary>
+    public static Outcome? OutcomeOf(PagedValue result)
+    {
+        if (result.Pages is not [{ Bytes.Length: >= Outcome.Size } first, ..])
+        {
+            return null;
+        }
+
+        var cursor = new ByteCursor(first.Bytes);
+        return Outcome.Read(ref cursor);
+    }
+
+    public static AnswerBatch Decode(PagedValue result)
+    {
+        var cursor = new ByteCursor(Pages.Concatenate(result.Pages));
+        var outcome = Outcome.Read(ref cursor);
+        var answers = new List<Answer>();
+        while (!cursor.IsAtEnd)
+        {
+            answers.Add(new((AnswerStatus)cursor.ReadByte(), cursor.ReadBlock()));
+        }
+
+        return new(outcome, answers);
+    }
+
+    public PagedValue Encode()
+    {
+        var buffer = new ArrayBufferWriter<byte>(Outcome.Size + Answers.Sum(answer => answer.Size));
+        Outcome.WriteTo(buffer);
+        foreach (var answer in Answers)
+        {
+            buffer.WriteByte((byte)answer.Status);
+            buffer.WriteBlock(answer.Payload.Span);
+        }
+
+        return new([new(buffer.WrittenMemory)]);
+    }
+}

@@ -1,0 +1,86 @@
+using System.Buffers;
+using Mommie.Runtime.Wire;
+
+namespace Mommie.Replication.Messages;
+
+/// <summary>What a call asks for. All but <see cref="Command"/> are reserved for the operator.</summary>
+internal enum CallKind : byte
+{
+    Command,
+
+    /// <summary>Payload: the version.</summary>
+    Upgrade,
+
+    /// <summary>Payload: whether the service closes. Answer: a <see cref="Backups.BackupHeader"/>.</summary>
+    BeginBackup,
+
+    /// <summary>Payload: the backup's position, and an offset. Answer: the next part of its content.</summary>
+    ReadBackup,
+
+    /// <summary>Payload: the backup's position.</summary>
+    EndBackup,
+
+    /// <summary>Has no effect.</summary>
+    Ping,
+}
+
+/// <summary>One call of a batch.</summary>
+internal readonly record struct Call(CallKind Kind, ReadOnlyMemory<byte> Payload)
+{
+    public int Size => 1 + sizeof(int) + Payload.Length;
+
+    public static Call Of(CallKind kind, params ReadOnlySpan<long> arguments)
+    {
+        var payload = new ArrayBufferWriter<byte>();
+        foreach (var argument in arguments)
+        {
+            payload.WriteInt64(argument);
+        }
+
+        return new(kind, payload.WrittenMemory);
+    }
+}
+
+/// <summary>The protocol's <c>Op</c>: calls that are executed at one position.</summary>
+/// <param name="Nonce">Distinguishes it from every other batch, also from those of the client's earlier starts.</param>
+/// <param name="Seen">The client's previous answer, for replicas to compare with their own.</param>
+/// <param name="Calls">The calls.</param>
+internal sealed record CallBatch(long Nonce, Outcome Seen, IReadOnlyList<Call> Calls)
+{
+    public const int HeaderBytes = sizeof(long) + Outcome.Size;
+
+    /// <summary>Decodes a batch; null if it is malformed, which only a Byzantine client's is.</summary>
+    public static CallBatch? Decode(PagedValue op)
+    {
+        try
+        {
+            var cursor = new ByteCursor(Pages.Concatenate(op.Pages));
+            var (nonce, seen) = (cursor.ReadInt64(), Outcome.Read(ref cursor));
+            var calls = new List<Call>();
+            while (!cursor.IsAtEnd)
+            {
+                calls.Add(new((CallKind)cursor.ReadByte(), cursor.ReadBlock()));
+            }
+
+            return new(nonce, seen, calls);
+        }
+        catch (InvalidDataException)
+        {
+            return null;
+        }
+    }
+
+    public PagedValue Encode()
+    {
+        var buffer = new ArrayBufferWriter<byte>(HeaderBytes + Calls.Sum(call => call.Size));
+        buffer.WriteInt64(Nonce);
+        Seen.WriteTo(buffer);
+        foreach (var call in Calls)
+        {
+            buffer.WriteByte((byte)call.Kind);
+            buffer.WriteBlock(call.Payload.Span);
+        }
+
+        return new([new(buffer.WrittenMemory)]);
+    }
+}

@@ -1,0 +1,40 @@
+using Mommie.Runtime.Wire;
+
+namespace Mommie.Replication;
+
+/// <summary>
+/// The application. Every replica has an instance, and applies the same commands to it in the same order, on one thread at a
+/// time. It must be deterministic: no clocks, random numbers or other services.
+/// </summary>
+/// <typeparam name="TCommand">What clients send.</typeparam>
+/// <typeparam name="TResult">What they get back.</typeparam>
+public interface IStateMachine<in TCommand, out TResult>
+{
+    /// <summary>The newest version that this code implements. A service starts at version 1.</summary>
+    int LatestVersion => 1;
+
+    /// <summary>Executes a command.</summary>
+    /// <remarks>
+    /// An exception fails the command at every replica, and changes made before it stay. An exception that reports a fault of
+    /// this machine, such as <see cref="IOException"/> or <see cref="OutOfMemoryException"/>, stops this replica instead.
+    /// </remarks>
+    /// <param name="command">The command.</param>
+    /// <returns>The result.</returns>
+    /// <exception cref="CommandRejectedException">The command is invalid; the caller gets the message.</exception>
+    TResult Apply(TCommand command);
+
+    /// <summary>Captures the state. Equal states must give equal pages, whatever their history.</summary>
+    /// <returns>The pages. One that is returned again is not hashed, stored or sent again.</returns>
+    IReadOnlyList<Page> Snapshot();
+
+    /// <summary>Replaces the state.</summary>
+    /// <param name="pages">What <see cref="Snapshot"/> returned, perhaps at another replica.</param>
+    void Restore(IReadOnlyList<Page> pages);
+
+    /// <summary>
+    /// Selects the behaviour of a version. It is called when <c>mommie upgrade</c> is executed, and before each
+    /// <see cref="Restore"/> with the version of that snapshot.
+    /// </summary>
+    /// <param name="version">From 1 to <see cref="LatestVersion"/>.</param>
+    void UseVersion(int version) { }
+}

@@ -1,0 +1,86 @@
+using System.Buffers.Binary;
+using Mommie.Replication.Messages;
+using Mommie.Runtime.Wire;
+
+namespace Mommie.Replication.State;
+
+/// <summary>An encoded key and value. A page is a run of entries, sorted by key, each as two length-prefixed blocks.</summary>
+internal readonly record struct PageEntry(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Value)
+{
+    private const int Prefix = sizeof(int);
+
+    public int Size => Prefix + Key.Length + Prefix + Value.Length;
+
+    public static PageEntry First(Page page) => Read(page.Bytes);
+
+    public static PageEntry Read(ReadOnlyMemory<byte> bytes)
+    {
+        var cursor = new ByteCursor(bytes);
+        return new(cursor.ReadBlock(), cursor.ReadBlock());
+    }
+
+    public static IEnumerable<PageEntry> All(Page page)
+    {
+        for (var rest = page.Bytes; !rest.IsEmpty; )
+        {
+            var entry = Read(rest);
+            rest = rest[entry.Size..];
+            yield return entry;
+        }
+    }
+
+    /// <summary>Where the entry of a key is in a page. If there is none, its size is 0 and it would go at that offset.</summary>
+    public static (int Offset, int Size) Locate(ReadOnlySpan<byte> page, ReadOnlySpan<byte> key)
+    {
+        var offset = 0;
+        while (offset < page.Length)
+        {
+            var keyLength = BinaryPrimitives.ReadInt32LittleEndian(page[offset..]);
+            var size = Prefix + keyLength + Prefix;
+            size += BinaryPrimitives.ReadInt32LittleEndian(page[(offset + Prefix + keyLength)..]);
+            var order = page.Slice(offset + Prefix, keyLength).SequenceCompareTo(key);
+            if (order >= 0)
+            {
+                return (offset, order == 0 ? size : 0);
+            }
+
+            offset += size;
+        }
+
+        return (offset, 0);
+    }
+
+    /// <summary>A copy of a page in which a range is replaced by an entry, or by nothing.</summary>
+    public static Page Splice(ReadOnlySpan<byte> page, (int Offset, int Size) range, PageEntry? entry)
+    {
+        var size = entry?.Size ?? 0;
+        var bytes = GC.AllocateUninitializedArray<byte>(page.Length - range.Size + size);
+        page[..range.Offset].CopyTo(bytes);
+        entry?.WriteTo(bytes.AsSpan(range.Offset));
+        page[(range.Offset + range.Size)..].CopyTo(bytes.AsSpan(range.Offset + size));
+        return new(bytes);
+    }
+
+    public static Page ToPage(List<PageEntry> entries)
+    {
+        entries.Sort((a, b) => a.Key.Span.SequenceCompareTo(b.Key.Span));
+        var bytes = GC.AllocateUninitializedArray<byte>(entries.Sum(entry => entry.Size));
+        var offset = 0;
+        foreach (var entry in entries)
+        {
+            entry.WriteTo(bytes.AsSpan(offset));
+            offset += entry.Size;
+        }
+
+        return new(bytes);
+    }
+
+    private void WriteTo(Span<byte> target)
+    {
+        BinaryPrimitives.WriteInt32LittleEndian(target, Key.Length);
+        Key.Span.CopyTo(target[Prefix..]);
+        target = target[(Prefix + Key.Length)..];
+        BinaryPrimitives.WriteInt32LittleEndian(target, Value.Length);
+        Value.Span.CopyTo(target[Prefix..]);
+    }
+}
