@@ -35,6 +35,8 @@ internal static class CommandLine
         ("Generate", "emit-deploy", EmitDeployCommand.Build),
         ("Run", "run", RunCommand.Build),
         ("Run", "node", NodeCommand.Build),
+        ("Run", "backup", BackupCommand.Build),
+        ("Run", "upgrade", UpgradeCommand.Build),
         ("Tools", "fmt", FmtCommand.Build),
         ("Tools", "explain", ExplainCommand.Build),
         ("Tools", "doctor", DoctorCommand.Build),

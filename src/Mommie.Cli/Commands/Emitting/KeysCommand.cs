@@ -20,14 +20,21 @@ internal static class KeysCommand
         {
             Description = "Change timeouts, batching, addresses and limits in DIR, keeping its keys and data",
         };
+        var restore = KeysRestore.Option();
         var command = new Command("keys", "Prove a deployment and generate each principal's plan and keys")
         {
             program,
             output,
             update,
+            restore,
             limits.Option,
         };
         options.AddTo(command);
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(update) is { Implicit: false } && result.GetResult(restore) is not null)
+                result.AddError("--restore makes new keys, so it cannot be combined with --update");
+        });
         command.SetAction(parse =>
             session.Run(
                 parse,
@@ -43,14 +50,14 @@ internal static class KeysCommand
                     var keepsAddresses = parse.GetResult(options.Addresses) is not { Implicit: false };
                     return parse.GetValue(update)
                         ? KeysUpdate.Run(session, renderer, request, keepsAddresses)
-                        : Write(session, renderer, request);
+                        : Write(session, renderer, request, KeysRestore.Read(parse.GetValue(restore)));
                 }
             )
         );
         return command;
     }
 
-    private static ExitCode Write(Session session, IRenderer renderer, KeysRequest request)
+    private static ExitCode Write(Session session, IRenderer renderer, KeysRequest request, KeysRestore? restore)
     {
         var directory = request.Directory;
         if (KeyDirectories.Problem(directory) is { } problem)
@@ -61,15 +68,17 @@ internal static class KeysCommand
         var prepared = request.Prepare(session);
         if (prepared.Plan is { } plan)
         {
+            plan = restore?.Apply(plan) ?? plan;
             if (KeyDirectories.Create(plan with { Limits = request.LimitsOver(null) }, directory) is { } refusal)
                 throw Refused(directory, refusal);
             foreach (var principal in plan.Principals)
                 renderer.Line(
                     $"wrote {Path.Combine(directory, principal.Name)} ({principal.Role ?? "TRUSTED"} at {principal.Address})"
                 );
+            restore?.Distribute(renderer, plan, directory);
         }
 
-        renderer.Diagnostics(prepared.Diagnostics, prepared.Code);
+        renderer.Diagnostics([.. prepared.Diagnostics, .. restore?.Warnings() ?? []], prepared.Code);
         return prepared.Code;
     }
 

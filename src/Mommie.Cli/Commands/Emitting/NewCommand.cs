@@ -20,9 +20,31 @@ internal static partial class NewCommand
         var name = Arguments.NoOption(
             new Argument<string>("NAME") { Description = "Name of the program and its directory", HelpName = "NAME" }
         );
-        var command = new Command("new", "Create a starter program and deployment") { name };
-        command.SetAction(parse => session.Run(parse, renderer => Make(renderer, parse.GetRequiredValue(name))));
+        var services = new Option<bool>("--services")
+        {
+            Description = "Write the programs and deployments of Mommie.Replication instead, for `mommie keys`",
+        };
+        var command = new Command("new", "Create a starter program and deployment") { name, services };
+        command.SetAction(parse =>
+            session.Run(
+                parse,
+                renderer =>
+                    parse.GetValue(services)
+                        ? WriteServices(renderer, parse.GetRequiredValue(name))
+                        : Make(renderer, parse.GetRequiredValue(name))
+            )
+        );
         return command;
+    }
+
+    private static ExitCode WriteServices(IRenderer renderer, string directory)
+    {
+        string[] names = ["RaftService.mommie", "raft.deploy", "PbftService.mommie", "pbft.deploy"];
+        Files.WriteFolder(directory, names.ToDictionary(file => file, file => Page.Resource($"services/{file}")));
+        foreach (var file in names)
+            renderer.Line($"wrote {Path.Combine(directory, file)}");
+        renderer.Diagnostics([], ExitCode.Ok);
+        return ExitCode.Ok;
     }
 
     private static ExitCode Make(IRenderer renderer, string name)

@@ -1,0 +1,105 @@
+using System.CommandLine;
+using Mommie.Api;
+using Mommie.Cli.Rendering;
+using Mommie.Replication.Backups;
+using Mommie.Replication.Protocols;
+using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Nodes;
+using Mommie.Tooling.Input;
+
+namespace Mommie.Cli.Commands;
+
+/// <summary><c>mommie keys --restore FILE</c>: a new epoch whose application starts from a backup.</summary>
+internal sealed record KeysRestore(string File, string Hash, BackupHeader Header)
+{
+    /// <summary>The option.</summary>
+    internal static Option<string?> Option() =>
+        new("--restore")
+        {
+            Description = "Start the new keys from a file that `mommie backup` wrote",
+            HelpName = "FILE",
+        };
+
+    /// <summary>Reads and verifies a backup; null without one.</summary>
+    internal static KeysRestore? Read(string? file)
+    {
+        try
+        {
+            return file is not null && BackupFile.Read(file) is var backup
+                ? new(file, backup.Hash, backup.Header)
+                : null;
+        }
+        catch (Exception e)
+            when (e
+                    is IOException
+                        or UnauthorizedAccessException
+                        or InvalidDataException
+                        or ArgumentException
+                        or NotSupportedException
+            )
+        {
+            throw new InputException(
+                "MOM8002",
+                file!,
+                $"the backup cannot be read: {e.Message}",
+                "Name a complete file from `mommie backup`."
+            );
+        }
+    }
+
+    /// <summary>The plan with the backup's hash.</summary>
+    internal Plan Apply(Plan plan)
+    {
+        try
+        {
+            _ = ServiceProtocol.Of(plan);
+            return plan with { Backup = Hash };
+        }
+        catch (SettingException e)
+        {
+            var fix = "`mommie new DIR --services` writes the programs that it runs.";
+            throw new InputException(
+                "MOM8001",
+                "",
+                $"--restore is for services on Mommie.Replication, and {e.Message}",
+                fix
+            );
+        }
+    }
+
+    /// <summary>Gives each replica a copy. One that lacks it refuses to start, so an interruption here is safe.</summary>
+    internal void Distribute(IRenderer renderer, Plan plan, string directory)
+    {
+        foreach (
+            var copy in ServiceProtocol.Replicas(plan).Select(name => Path.Combine(directory, name, BackupFile.Name))
+        )
+        {
+            try
+            {
+                BackupFile.Copy(File, copy);
+            }
+            catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+            {
+                var fix = $"Remove {directory}, make room for a copy per replica, and run the command again.";
+                throw new InputException("MOM8004", copy, $"the backup cannot be copied: {e.Message}", fix);
+            }
+        }
+
+        renderer.Line($"the replicas start from the backup {Hash}");
+    }
+
+    /// <summary>The warning for a backup that is not final.</summary>
+    internal IEnumerable<Diagnostic> Warnings() =>
+        Header.IsFinal
+            ? []
+            :
+            [
+                Diagnostic.Create(
+                    "MOM6040",
+                    Severity.Warning,
+                    SourceSpan.WholeFile(File),
+                    $"this backup is not final: writes after its position {Header.Position} are lost",
+                    "If the old service still runs, restore from `mommie backup --final` instead."
+                ),
+            ];
+}

@@ -1,0 +1,70 @@
+using System.CommandLine;
+using Microsoft.Extensions.Logging.Abstractions;
+using Mommie.Api;
+using Mommie.Cli.Rendering;
+using Mommie.Replication;
+using Mommie.Replication.Clients;
+using Mommie.Runtime.Modules.Logs;
+using Mommie.Runtime.Nodes;
+using Mommie.Tooling.Input;
+
+namespace Mommie.Cli.Commands;
+
+/// <summary>What <c>backup</c> and <c>upgrade</c> share: the operator's keys, and the reporting of a failed call.</summary>
+internal sealed class OperatorArguments
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
+
+    /// <summary><c>--keys</c>.</summary>
+    internal Option<string> Keys { get; } =
+        new("--keys")
+        {
+            Description = "The service's key directory, or that of its last client, which is the operator's",
+            HelpName = "DIR",
+            Required = true,
+        };
+
+    /// <summary>Connects as the operator, runs <paramref name="work"/>, and prints the line that it returns.</summary>
+    internal int Run(Session session, ParseResult parse, Func<OperatorClient, CancellationToken, Task<string>> work) =>
+        session.Run(
+            parse,
+            renderer =>
+                RunAsync(renderer, parse.GetRequiredValue(Keys), work, session.Terminal.Interrupted)
+                    .GetAwaiter()
+                    .GetResult()
+        );
+
+    private static async Task<ExitCode> RunAsync(
+        IRenderer renderer,
+        string keys,
+        Func<OperatorClient, CancellationToken, Task<string>> work,
+        CancellationToken cancel
+    )
+    {
+        try
+        {
+            await using var client = new OperatorClient(new() { Keys = keys, Timeout = Timeout }, NullLogger.Instance);
+            await client.Connection.Started;
+            renderer.Line(await work(client, cancel));
+            renderer.Diagnostics([], ExitCode.Ok);
+            return ExitCode.Ok;
+        }
+        catch (Exception e) when (e is SettingException or LogException)
+        {
+            throw new InputException("MOM6006", keys, $"the operator's client does not start: {e.Message}", null);
+        }
+        catch (Exception e) when (e is CommandRejectedException or ServiceClosedException)
+        {
+            throw new InputException("MOM8001", "", $"the service refuses: {e.Message}", null);
+        }
+        catch (TimeoutException e)
+        {
+            var fix = "Check the replicas with `mommie status`, then run this command again.";
+            renderer.Diagnostics(
+                [Diagnostic.Create("MOM6008", Severity.Error, SourceSpan.WholeFile(keys), e.Message, fix)],
+                ExitCode.Undecided
+            );
+            return ExitCode.Undecided;
+        }
+    }
+}
