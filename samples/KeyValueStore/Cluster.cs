@@ -1,59 +1,63 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using Mommie.Runtime.Modules.Keys;
-using Mommie.Runtime.Nodes;
 
 namespace KeyValueStore;
 
 /// <summary>All replicas and a gateway on this machine, each a process.</summary>
 internal static class Cluster
 {
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
+
     public static async Task<int> RunAsync(Line line)
     {
-        var replicas = NodeDirectory.Unused(line.Keys, "Replica");
-        if (replicas.Count == 0)
+        if (!StoreKeys.Exist(line.Keys))
         {
-            throw new SettingException(
-                $"there are no unused keys in {line.Keys}. A replica that starts again has forgotten what it said, so a new store "
-                    + $"has new keys: {MakeKeys(line.Keys)}"
-            );
+            StoreKeys.Create(line);
         }
 
-        var ended = new TaskCompletionSource();
-        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, End);
-        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, End);
+        var replicas = StoreKeys.Read(line).Present("R");
+        var signalled = new TaskCompletionSource();
+        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, OnSignal);
+        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, OnSignal);
+        string[] clients = line.Clients.Length > 0 ? ["--clients", string.Join(',', line.Clients)] : [];
         List<Process> processes =
         [
-            .. replicas.Select(name => Start(name, ["replica", name, "--keys", line.Keys])),
-            Start("the gateway", ["gateway", "--keys", line.Keys, "--http", line.Http]),
+            .. replicas.Select(name => Start(name, ["replica", name], line)),
+            Start("the gateway", ["gateway", "--http", line.Http, .. clients], line),
         ];
-        await Task.WhenAny(ended.Task, Task.WhenAll(processes.Select(p => p.WaitForExitAsync())));
-        foreach (var process in processes)
-        {
-            process.Kill();
-            await process.WaitForExitAsync();
-            process.Dispose();
-        }
+        await Task.WhenAny(signalled.Task, Task.WhenAll(processes.Select(p => p.WaitForExitAsync())));
+        var exitCodes = await Task.WhenAll(processes.Select(StopAsync));
+        return signalled.Task.IsCompleted ? 0 : exitCodes.Max();
 
-        return 0;
-
-        void End(PosixSignalContext signal)
+        void OnSignal(PosixSignalContext signal)
         {
             signal.Cancel = true;
-            ended.TrySetResult();
+            signalled.TrySetResult();
         }
     }
 
-    /// <summary>The command that makes keys for a new store.</summary>
-    public static string MakeKeys(string keys) =>
-        $"rm -rf {keys}; ./mommie keys specs/Pbft/Pbft.mommie --deployment specs/Pbft/mixed.deploy --members C=64 -o {keys}";
-
-    private static Process Start(string what, string[] arguments)
+    private static Process Start(string what, string[] arguments, Line line)
     {
-        var process = Process.Start("dotnet", [typeof(Cluster).Assembly.Location, .. arguments]);
+        string[] all = [typeof(Cluster).Assembly.Location, .. arguments, "--keys", line.Keys, Line.SupervisedOption];
+        var process = Process.Start(new ProcessStartInfo("dotnet", all) { RedirectStandardInput = true })!;
         process.EnableRaisingEvents = true;
         process.Exited += (_, _) => Console.WriteLine($"{what} has ended");
         Console.WriteLine($"{what} is process {process.Id}");
         return process;
+    }
+
+    private static async Task<int> StopAsync(Process process)
+    {
+        using (process)
+        {
+            process.StandardInput.Close();
+            await process
+                .WaitForExitAsync()
+                .WaitAsync(StopTimeout)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            process.Kill();
+            await process.WaitForExitAsync();
+            return process.ExitCode;
+        }
     }
 }

@@ -1,44 +1,58 @@
+using Mommie.Replication;
 using Mommie.Runtime.Nodes;
 
 namespace KeyValueStore;
 
-/// <summary>A command line.</summary>
-/// <param name="Words">The verb and its arguments.</param>
-/// <param name="Keys">The directory that <c>mommie keys</c> made.</param>
-/// <param name="Http">Where the gateway listens.</param>
-internal sealed record Line(string[] Words, string Keys, string Http)
+/// <summary>A command line; <see cref="Usage"/> explains the options.</summary>
+/// <param name="Words">The command and its arguments.</param>
+internal sealed record Line(string[] Words)
 {
     public const string Usage = """
-        store start          four replicas and a gateway on this machine
+        store start          all replicas and a gateway on this machine; makes keys if there are none
+        store keys           makes keys
         store replica NAME   one replica
         store gateway        the gateway: HTTP for callers, a client of the protocol for the replicas
         store put KEY VALUE  stores a value
         store get KEY        shows it
 
-        --keys DIR   what `mommie keys` made [keys]
-        --http URL   where the gateway listens [http://127.0.0.1:8080]
+        --keys DIR                 the keys, and the data beside them [keys]
+        --http URL                 where the gateway listens [http://127.0.0.1:8080]
+        --protocol raft|pbft       the protocol of new keys [raft]
+        --addresses HOST:PORT,..   the replicas' addresses in new keys, or only the first [127.0.0.1:7101]
+        --clients NAME,..          the gateway's clients [c1,c2,c3,c4]
         """;
 
-    public static Line Read(string[] args)
-    {
-        var line = new Line([], "keys", "http://127.0.0.1:8080");
-        for (var i = 0; i < args.Length; i++)
-        {
-            line = args[i] switch
-            {
-                "--keys" when i + 1 < args.Length => line with { Keys = args[++i] },
-                "--http" when i + 1 < args.Length => line with { Http = args[++i].TrimEnd('/') },
-                // Everything after it is a word, so that a value may begin with it.
-                "--" => line with { Words = [.. line.Words, .. args[(i + 1)..]] },
-                ['-', '-', ..] => throw new SettingException(Usage),
-                var word => line with { Words = [.. line.Words, word] },
-            };
-            if (args[i] == "--")
-            {
-                break;
-            }
-        }
+    /// <summary>The option by which <c>start</c> tells its processes to stop when their standard input ends.</summary>
+    public const string SupervisedOption = "--supervised";
 
-        return line;
-    }
+    public string Keys { get; init; } = "keys";
+
+    public string Http { get; init; } = "http://127.0.0.1:8080";
+
+    public ReplicationProtocol? Protocol { get; init; }
+
+    public string[] Addresses { get; init; } = [];
+
+    public string[] Clients { get; init; } = [];
+
+    public bool IsSupervised { get; init; }
+
+    public static Line Read(string[] args) => Read(new([]), args);
+
+    private static Line Read(Line line, string[] args) =>
+        args switch
+        {
+            [] => line,
+            ["--keys", var keys, .. var rest] => Read(line with { Keys = keys }, rest),
+            ["--http", var http, .. var rest] => Read(line with { Http = http.TrimEnd('/') }, rest),
+            ["--protocol", "raft", .. var rest] => Read(line with { Protocol = ReplicationProtocol.Raft }, rest),
+            ["--protocol", "pbft", .. var rest] => Read(line with { Protocol = ReplicationProtocol.Pbft }, rest),
+            ["--addresses", var list, .. var rest] => Read(line with { Addresses = list.Split(',') }, rest),
+            ["--clients", var list, .. var rest] => Read(line with { Clients = list.Split(',') }, rest),
+            [SupervisedOption, .. var rest] => Read(line with { IsSupervised = true }, rest),
+            // Everything after it is a word, so that a value may begin with it.
+            ["--", .. var rest] => line with { Words = [.. line.Words, .. rest] },
+            [['-', '-', ..], ..] => throw new SettingException(Usage),
+            [var word, .. var rest] => Read(line with { Words = [.. line.Words, word] }, rest),
+        };
 }

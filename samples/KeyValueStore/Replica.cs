@@ -1,7 +1,6 @@
 using KeyValueStore.Protocol;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
+using Mommie.Replication;
 using Mommie.Runtime.Hosting;
 
 namespace KeyValueStore;
@@ -9,26 +8,29 @@ namespace KeyValueStore;
 /// <summary>One replica, in a process of its own.</summary>
 internal static class Replica
 {
-    public static async Task<int> RunAsync(string keys, string name)
+    public static async Task<int> RunAsync(Line line, string name)
     {
-        var builder = Host.CreateApplicationBuilder();
-        builder.Logging.UseLines();
-        builder.Services.AddSingleton<Store>();
-        builder.Services.AddMommieNode<PbftProgram>(
-            new NodeHostOptions { Directory = keys, Self = name },
-            services => services.GetRequiredService<Store>()
-        );
+        var builder = Host.CreateEmptyApplicationBuilder(new());
+        builder.UseStoreDefaults(line);
+        if (StoreKeys.Read(line).IsTextbook)
+        {
+            var options = new NodeHostOptions
+            {
+                Directory = line.Keys,
+                Self = name,
+                LogMode = LogMode.Group,
+            };
+            builder.Services.AddMommieNode<PbftProgram>(options, _ => new Store());
+        }
+        else
+        {
+            builder.Services.AddReplica<KeyValueMachine, Command, Lookup>(new() { Keys = line.Keys, Replica = name });
+        }
+
         using var host = builder.Build();
-        await host.RunAsync();
+        await host.StartAsync();
+        Console.WriteLine($"{name} is ready");
+        await host.WaitForShutdownAsync();
         return Environment.ExitCode;
     }
-
-    /// <summary>One line for each message, and only what somebody has to know.</summary>
-    public static void UseLines(this ILoggingBuilder logging) =>
-        logging
-            .ClearProviders()
-            .AddSimpleConsole(console => console.SingleLine = true)
-            .SetMinimumLevel(LogLevel.Warning)
-            // What keeps a host from starting is thrown, too, and the program says it.
-            .AddFilter("Microsoft.Extensions.Hosting", LogLevel.None);
 }

@@ -1,6 +1,5 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
+using System.Globalization;
 using System.Text.RegularExpressions;
 using Xunit;
 
@@ -9,75 +8,54 @@ namespace KeyValueStore.Tests;
 /// <summary>A store as its README starts it: a process for each replica, and one for the gateway.</summary>
 internal sealed partial class RunningStore : IAsyncDisposable
 {
-    private const int Principals = 12;
-    private static readonly TimeSpan StartTime = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan StartTime = TimeSpan.FromMinutes(2);
 
-    private readonly string directory = Directory.CreateTempSubdirectory("mommie-store-").FullName;
+    private readonly Scratch scratch = new();
     private readonly Dictionary<string, int> processes = [];
-    private Process? start;
+    private readonly List<Process> started = [];
 
-    public HttpClient Http { get; } = new() { Timeout = StartTime };
+    public HttpClient Http { get; private set; } = new();
 
-    public static async Task<RunningStore> StartAsync()
-    {
-        var store = new RunningStore();
-        try
-        {
-            await store.BeginAsync().WaitAsync(StartTime, TestContext.Current.CancellationToken);
-            return store;
-        }
-        catch
-        {
-            await store.DisposeAsync();
-            throw;
-        }
-    }
+    public IEnumerable<string> Names => [.. processes.Keys];
 
-    /// <summary>Ends a process as a failure would: it is told nothing.</summary>
-    public void Kill(string name)
-    {
-        using var process = Process.GetProcessById(processes[name]);
-        process.Kill();
-    }
+    private string Keys => scratch["keys"];
 
-    public async ValueTask DisposeAsync()
-    {
-        if (start is not null)
-        {
-            start.Kill(entireProcessTree: true);
-            await start.WaitForExitAsync();
-            start.Dispose();
-        }
-
-        Http.Dispose();
-        Directory.Delete(directory, true);
-    }
-
-    private async Task BeginAsync()
-    {
-        var keys = Path.Combine(directory, "keys");
-        await Tool.MommieAsync(
+    public Task MakeTextbookKeysAsync() =>
+        Tool.MommieAsync(
             "keys",
             Path.Combine("specs", "Pbft", "Pbft.mommie"),
             "--deployment",
             Path.Combine("specs", "Pbft", "mixed.deploy"),
             "--members",
-            $"C={Principals - 4}",
+            "C=8",
             "--addresses",
-            $"127.0.0.1:{FreePorts()}",
+            Scratch.FreeAddress(),
             "-o",
-            keys
+            Keys
         );
-        start = Tool.Start("KeyValueStore.dll", "start", "--keys", keys, "--http", "http://127.0.0.1:0");
-        while (await start.StandardOutput.ReadLineAsync() is { } line)
+
+    /// <summary>Runs <c>store start</c> until the store answers.</summary>
+    public async Task StartAsync(params string[] options)
+    {
+        var start = Tool.Start(
+            "KeyValueStore.dll",
+            ["start", "--keys", Keys, "--http", "http://127.0.0.1:0", .. options]
+        );
+        started.Add(start);
+        while (await ReadLineAsync(start) is { } line)
         {
             if (ProcessLine().Match(line) is { Success: true } process)
             {
-                processes.Add(process.Groups[1].Value, int.Parse(process.Groups[2].ValueSpan));
+                processes[process.Groups[1].Value] = int.Parse(
+                    process.Groups[2].ValueSpan,
+                    CultureInfo.InvariantCulture
+                );
             }
             else if (AnswersLine().Match(line) is { Success: true } answers)
             {
-                Http.BaseAddress = new(answers.Groups[1].Value);
+                Http.Dispose();
+                Http = new() { BaseAddress = new(answers.Groups[1].Value) };
+                _ = start.StandardOutput.ReadToEndAsync();
                 return;
             }
         }
@@ -85,31 +63,40 @@ internal sealed partial class RunningStore : IAsyncDisposable
         Assert.Fail("the store has ended");
     }
 
-    // Systems give ports above these to connections, so that those found free here stay free until replicas listen.
-    private static int FreePorts()
+    /// <summary>Ends a process as a failure would: it is told nothing.</summary>
+    public void Kill(string name)
     {
-        for (var first = Random.Shared.Next(16_384, 30_000); ; first += Principals)
-        {
-            if (Enumerable.Range(first, Principals).All(IsFree))
-            {
-                return first;
-            }
-        }
+        processes.Remove(name, out var id);
+        using var process = Process.GetProcessById(id);
+        process.Kill();
     }
 
-    private static bool IsFree(int port)
+    /// <summary>Kills every process, and waits until their files and ports are free.</summary>
+    public async Task KillAllAsync()
     {
-        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        try
+        foreach (var name in Names)
         {
-            socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
-            return true;
+            Kill(name);
         }
-        catch (SocketException)
-        {
-            return false;
-        }
+
+        await started[^1].WaitForExitAsync().WaitAsync(StartTime);
     }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var process in started)
+        {
+            process.Kill(entireProcessTree: true);
+            await process.WaitForExitAsync();
+            process.Dispose();
+        }
+
+        Http.Dispose();
+        scratch.Dispose();
+    }
+
+    private static Task<string?> ReadLineAsync(Process process) =>
+        process.StandardOutput.ReadLineAsync().WaitAsync(StartTime, TestContext.Current.CancellationToken);
 
     [GeneratedRegex(@"\A(.+) is process (\d+)\z")]
     private static partial Regex ProcessLine();

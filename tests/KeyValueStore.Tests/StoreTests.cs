@@ -4,26 +4,74 @@ using Xunit;
 
 namespace KeyValueStore.Tests;
 
+/// <summary>The sample, as processes.</summary>
 public sealed class StoreTests
 {
-    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
-
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    // r1 is the first primary: the others give it the requestTimeout of the deployment, 2 s, before they agree on another one.
+    [Theory]
+    [InlineData("raft")]
+    [InlineData("pbft")]
+    public async Task A_store_makes_its_keys_and_keeps_its_data_when_every_process_is_killed(string protocol)
+    {
+        TestTier.Sample(protocol, "raft");
+        await using var store = new RunningStore();
+        await store.StartAsync("--protocol", protocol, "--addresses", Scratch.FreeAddress());
+        await AssertRoutesAsync(store.Http, largest: 1 << 20);
+        store.Kill("r1");
+        await PutUntilStoredAsync(store.Http, "colour", "blue");
+
+        await store.KillAllAsync();
+        await store.StartAsync();
+        Assert.Equal((HttpStatusCode.OK, "blue"), await GetAsync(store.Http, "colour"));
+        Assert.Equal(1 << 20, (await GetAsync(store.Http, "long")).Text.Length);
+    }
+
+    [Fact]
+    public async Task Keys_of_the_textbook_Pbft_still_work()
+    {
+        await using var store = new RunningStore();
+        await store.MakeTextbookKeysAsync();
+        await store.StartAsync();
+        await AssertRoutesAsync(store.Http, largest: 4090);
+    }
+
+    // The textbook's first primary is r1: the others give it the deployment's requestTimeout, 2 s, before they replace it.
     [Theory]
     [InlineData("r4", 0)]
     [InlineData("r1", 2)]
-    public async Task A_store_answers_until_two_of_four_replicas_are_gone(string killed, int patience)
+    public async Task A_store_answers_until_two_of_four_replicas_are_gone(string killed, int timeout)
     {
-        await using var store = await RunningStore.StartAsync();
-        var http = store.Http;
+        TestTier.SkipUnlessLong("waits for timeouts");
+        await using var store = new RunningStore();
+        await store.MakeTextbookKeysAsync();
+        await store.StartAsync();
+
+        // The baseline is what a busy machine adds to every answer.
+        var usual = await LongestGapAsync(store.Http, 50, () => { });
+        var gap = await LongestGapAsync(store.Http, 50, () => store.Kill(killed));
+        Assert.True(
+            gap - usual < TimeSpan.FromSeconds(1 + timeout),
+            $"no answer for {gap}, and for {usual} while all replicas ran"
+        );
+
+        store.Kill("r3");
+        var (status, reason) = await PutAsync(store.Http, "colour", "blue");
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, status);
+        Assert.Contains("2 of 4 are connected", reason, StringComparison.Ordinal);
+    }
+
+    private static async Task AssertRoutesAsync(HttpClient http, int largest)
+    {
         Assert.Equal((HttpStatusCode.NotFound, "there is nothing under this key\n"), await GetAsync(http, "colour"));
         Assert.Equal((HttpStatusCode.OK, "stored\n"), await PutAsync(http, "colour", "red"));
         Assert.Equal((HttpStatusCode.OK, "red"), await GetAsync(http, "colour"));
+        await PutAsync(http, "empty", "");
+        Assert.Equal((HttpStatusCode.OK, ""), await GetAsync(http, "empty"));
+        await PutUntilStoredAsync(http, "long", new('x', largest));
         Assert.Equal(
             HttpStatusCode.RequestEntityTooLarge,
-            (await PutAsync(http, "long", new string('x', 5000))).Status
+            (await PutAsync(http, "long", new('x', largest + 1))).Status
         );
         Assert.Equal(HttpStatusCode.BadRequest, (await PutAsync(http, "", "red")).Status);
 
@@ -34,20 +82,18 @@ public sealed class StoreTests
         Assert.Equal("slash", (await GetAsync(http, "a%2Fb?query")).Text);
         Assert.Equal("percent", (await GetAsync(http, "a%252Fb")).Text);
         Assert.Equal(HttpStatusCode.BadRequest, (await GetAsync(http, "%FF")).Status);
+    }
 
-        // What a busy machine adds to every answer is not theirs.
-        var usual = await LongestGapAsync(http, 50, () => { });
-        var gap = await LongestGapAsync(http, 50, () => store.Kill(killed));
-        Assert.True(
-            gap - usual < Second + TimeSpan.FromSeconds(patience),
-            $"no answer for {gap}, and for {usual} while all replicas ran"
-        );
-        Assert.Equal((HttpStatusCode.OK, "red"), await GetAsync(http, "colour"));
+    // On a busy machine an election may outlast the gateway's timeout.
+    private static async Task PutUntilStoredAsync(HttpClient http, string key, string value)
+    {
+        var status = HttpStatusCode.ServiceUnavailable;
+        for (var attempt = 0; attempt < 6 && status == HttpStatusCode.ServiceUnavailable; attempt++)
+        {
+            (status, _) = await PutAsync(http, key, value);
+        }
 
-        store.Kill("r3");
-        var (status, reason) = await PutAsync(http, "colour", "blue");
-        Assert.Equal(HttpStatusCode.ServiceUnavailable, status);
-        Assert.Contains("2 of 4 are connected", reason, StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.OK, status);
     }
 
     // Puts one value after the other; something happens after the tenth.

@@ -6,22 +6,31 @@ namespace KeyValueStore.Tests;
 /// <summary>The tool and the store as processes, in the build that the tests came with.</summary>
 internal static class Tool
 {
-    public static Process Start(string assembly, params string[] arguments)
-    {
-        var start = new ProcessStartInfo("dotnet", [Path.Combine(AppContext.BaseDirectory, assembly), .. arguments])
-        {
-            RedirectStandardOutput = true,
-            WorkingDirectory = Repository.Root,
-        };
-        return Process.Start(start)!;
-    }
+    public static string PathOf(string assembly) => Path.Combine(AppContext.BaseDirectory, assembly);
 
-    /// <summary>Runs <c>mommie</c>, which must succeed.</summary>
-    public static async Task MommieAsync(params string[] arguments)
+    public static Process Start(string assembly, params string[] arguments) =>
+        Launch("dotnet", [PathOf(assembly), .. arguments]);
+
+    /// <summary>Runs <c>mommie</c>, which must succeed, and returns its output.</summary>
+    public static Task<string> MommieAsync(params string[] arguments) =>
+        RunAsync("dotnet", [PathOf("mommie.dll"), .. arguments]);
+
+    /// <summary>Runs a command, which must succeed, and returns its output.</summary>
+    public static async Task<string> RunAsync(string command, params string[] arguments)
     {
-        using var process = Start("mommie.dll", arguments);
+        using var process = Launch(command, arguments);
         var output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
         await process.WaitForExitAsync(TestContext.Current.CancellationToken);
         Assert.True(process.ExitCode == 0, output);
+        return output;
     }
+
+    private static Process Launch(string command, string[] arguments) =>
+        Process.Start(
+            new ProcessStartInfo(command, arguments)
+            {
+                RedirectStandardOutput = true,
+                WorkingDirectory = Repository.Root,
+            }
+        )!;
 }

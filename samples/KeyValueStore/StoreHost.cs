@@ -1,0 +1,42 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace KeyValueStore;
+
+/// <summary>What the hosts of a replica and of the gateway have in common.</summary>
+internal static class StoreHost
+{
+    public static void UseStoreDefaults(this IHostApplicationBuilder builder, Line line)
+    {
+        builder
+            .Logging.ClearProviders()
+            .AddSimpleConsole(console => console.SingleLine = true)
+            .SetMinimumLevel(LogLevel.Warning)
+            // What keeps a host from starting is also thrown, and Program.cs prints it.
+            .AddFilter("Microsoft.Extensions.Hosting", LogLevel.None);
+        StoreCodec.AddTo(builder.Services);
+        if (line.IsSupervised)
+        {
+            builder.Services.AddHostedService<StopAtEndOfInput>();
+        }
+    }
+
+    // .NET cannot send SIGTERM, so `start` requests an orderly stop by closing a pipe.
+    private sealed class StopAtEndOfInput(IHostApplicationLifetime lifetime) : IHostedService
+    {
+        public Task StartAsync(CancellationToken cancellationToken)
+        {
+            new Thread(Watch) { IsBackground = true }.Start();
+            return Task.CompletedTask;
+        }
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        private void Watch()
+        {
+            Console.In.ReadToEnd();
+            lifetime.StopApplication();
+        }
+    }
+}

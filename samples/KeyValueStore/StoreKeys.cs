@@ -1,0 +1,59 @@
+using Mommie.Replication;
+using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Nodes;
+
+namespace KeyValueStore;
+
+/// <summary>The store's key directory, and the plan found in it.</summary>
+internal sealed record StoreKeys(string Root, Plan Plan)
+{
+    /// <summary>Whether the keys are for specs/Pbft/Pbft.mommie, which runs without Mommie.Replication.</summary>
+    public bool IsTextbook => Plan.Program == "Pbft";
+
+    public ReplicationProtocol Protocol =>
+        Plan.Program == "RaftService" ? ReplicationProtocol.Raft : ReplicationProtocol.Pbft;
+
+    public static int Create(Line line)
+    {
+        var protocol = line.Protocol ?? ReplicationProtocol.Raft;
+        ServiceKeys.Create(line.Keys, protocol, line.Addresses);
+        Console.WriteLine($"made keys for {protocol} in {line.Keys}");
+        return 0;
+    }
+
+    public static bool Exist(string root) => PlanFile(root) is not null;
+
+    public static StoreKeys Read(Line line)
+    {
+        var file =
+            PlanFile(line.Keys)
+            ?? throw new SettingException($"there are no keys in {line.Keys}: `store keys` makes them");
+        var keys = PlanText.TryRead(File.ReadAllBytes(file), out var plan, out var error)
+            ? new StoreKeys(line.Keys, plan)
+            : throw new SettingException($"{file} is not a plan: {error}");
+        return line.Protocol is { } wanted && wanted != keys.Protocol
+            ? throw new SettingException(
+                $"the keys in {line.Keys} are for {keys.Protocol}. For a new store on {wanted}, name another directory with "
+                    + "--keys; to move this one's data, use `mommie backup` and `mommie keys --restore`"
+            )
+            : keys;
+    }
+
+    public IReadOnlyList<string> Members(string set) =>
+        Plan.Roles.FirstOrDefault(role => role.Set == set)?.Members ?? [];
+
+    /// <summary>The members of a role whose directories are on this machine.</summary>
+    public IReadOnlyList<string> Present(string set) =>
+        Members(set).Where(name => Directory.Exists(Path.Combine(Root, name))).ToList() is { Count: > 0 } names
+            ? names
+            : throw new SettingException($"{Root} holds none of the directories {string.Join(", ", Members(set))}");
+
+    private static string? PlanFile(string root) =>
+        Directory.Exists(root)
+            ? Directory
+                .GetDirectories(root)
+                .Prepend(root)
+                .Select(d => Path.Combine(d, "plan.json"))
+                .FirstOrDefault(File.Exists)
+            : null;
+}

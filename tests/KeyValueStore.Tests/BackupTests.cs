@@ -1,0 +1,93 @@
+using Mommie.Replication;
+using Mommie.Runtime.Nodes;
+using Xunit;
+
+namespace KeyValueStore.Tests;
+
+/// <summary><c>mommie backup</c> and <c>mommie keys --restore</c>.</summary>
+public sealed class BackupTests : IDisposable
+{
+    private readonly Scratch scratch = new();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_service_moves_from_Raft_to_Pbft_with_every_key()
+    {
+        var keys = Enumerable.Range(0, TestTier.Size(200, 25_600)).ToList();
+        await using (var old = LocalService.Create(scratch["old"], ReplicationProtocol.Raft))
+        {
+            await old.StartAsync<TestMachine>();
+            await using var client = old.Connect();
+            await ForEachAsync(keys, key => client.InvokeAsync(new("put", $"{key}", ValueOf(key)), Cancel));
+            await Tool.MommieAsync("backup", "--final", "--keys", scratch["old"], "-o", scratch["file"]);
+            await Assert.ThrowsAsync<ServiceClosedException>(() => client.InvokeAsync(new("put", "0", "lost"), Cancel));
+        }
+
+        Assert.DoesNotContain("MOM6040", await RestoreAsync());
+        await using var service = new LocalService(scratch["new"]);
+        var copy = Path.Combine(scratch["new"], "r4", "backup");
+        File.Delete(copy);
+        var refusal = await Assert.ThrowsAsync<SettingException>(() => service.StartAsync<TestMachine>("r4"));
+        Assert.Contains("Copy that backup there", refusal.Message);
+        File.Copy(scratch["file"], copy);
+
+        await service.StartAsync<TestMachine>();
+        await using var moved = service.Connect();
+        await ForEachAsync(
+            keys,
+            async key => Assert.True(ValueOf(key) == await moved.InvokeAsync(new("get", $"{key}"), Cancel))
+        );
+
+        // A restart continues from the log, not from the backup.
+        await moved.InvokeAsync(new("put", "1", "newer"), Cancel);
+        await service.StopAsync();
+        await service.StartAsync<TestMachine>();
+        Assert.Equal("newer", await moved.InvokeAsync(new("get", "1"), Cancel));
+        Assert.Equal(ValueOf(2), await moved.InvokeAsync(new("get", "2"), Cancel));
+    }
+
+    [Fact]
+    public async Task An_ordinary_backup_leaves_the_service_open_and_restoring_it_warns()
+    {
+        TestTier.SkipUnlessLong("proves a deployment");
+        await using var service = LocalService.Create(scratch["old"], ReplicationProtocol.Pbft);
+        await service.StartAsync<NewerTestMachine>();
+        await using var client = service.Connect();
+        await Tool.MommieAsync("upgrade", "--keys", scratch["old"], "--to", "2");
+        await Tool.MommieAsync("backup", "--keys", Path.Combine(scratch["old"], "c5"), "-o", scratch["file"]);
+        Assert.Equal("1", await client.InvokeAsync(new("count"), Cancel));
+
+        Assert.Contains("MOM6040", await RestoreAsync());
+        await using var restored = new LocalService(scratch["new"]);
+        await restored.StartAsync<NewerTestMachine>();
+        await using var moved = restored.Connect();
+        Assert.Equal("2", await moved.InvokeAsync(new("version"), Cancel));
+        Assert.Equal("none", await moved.InvokeAsync(new("get"), Cancel));
+    }
+
+    public void Dispose() => scratch.Dispose();
+
+    // Every hundredth value takes 1 MiB: 256 MiB in the long tier.
+    private static string ValueOf(int key) =>
+        $"{key}".PadRight(key % 100 == 0 ? 1 << 20 : 20, (char)('a' + (key / 100 % 26)));
+
+    private static Task ForEachAsync(List<int> keys, Func<int, Task> call) =>
+        Parallel.ForEachAsync(keys, new ParallelOptions { MaxDegreeOfParallelism = 64 }, (key, _) => new(call(key)));
+
+    private Task<string> RestoreAsync() =>
+        Tool.MommieAsync(
+            "keys",
+            "specs/Services/PbftService.mommie",
+            "--deployment",
+            "specs/Services/pbft.deploy",
+            "--members",
+            "C=5",
+            "--addresses",
+            Scratch.FreeAddress(),
+            "--restore",
+            scratch["file"],
+            "-o",
+            scratch["new"]
+        );
+}

@@ -1,0 +1,118 @@
+using Mommie.Replication;
+using Mommie.Runtime.Wire;
+using Xunit;
+
+namespace KeyValueStore.Tests;
+
+public sealed class PagedDictionaryTests
+{
+    // On both sides of every size class and page size.
+    private static readonly int[] Sizes = [0, 10, 200, 244, 245, 246, 1000, 4084, 4085, 4086, 9000, 20_000, 40_000];
+
+    [Theory]
+    [InlineData(1, 12)]
+    [InlineData(2, 800)]
+    public void It_behaves_like_a_dictionary_and_its_pages_depend_only_on_its_contents(int seed, int keys)
+    {
+        var random = new Random(seed);
+        var (paged, oracle) = (Empty(), new Dictionary<string, byte[]>());
+        for (var round = 0; round < TestTier.Size(6, 200); round++)
+        {
+            // Growth and shrinkage alternate, so that pages split and merge.
+            var removals = round % 3 == 2 ? 90 : 15;
+            for (var i = 0; i < keys * 2; i++)
+            {
+                var key = $"{random.Next(keys)}";
+                if (random.Next(100) < removals)
+                {
+                    Assert.Equal(oracle.Remove(key), paged.Remove(key));
+                }
+                else
+                {
+                    paged[key] = oracle[key] = Bytes(random, Sizes[random.Next(Sizes.Length)]);
+                }
+            }
+
+            AssertHolds(oracle, paged, keys);
+            var fresh = Empty();
+            foreach (var (key, value) in oracle.OrderBy(_ => random.Next()))
+            {
+                fresh[key] = value;
+            }
+
+            Assert.Equal(new PagedValue(fresh.Snapshot()), new PagedValue(paged.Snapshot()));
+            if (round % 2 == 1)
+            {
+                fresh["discarded"] = [];
+                fresh.Restore(paged.Snapshot());
+                AssertHolds(oracle, paged = fresh, keys);
+            }
+        }
+    }
+
+    [Fact]
+    public void A_small_write_replaces_one_small_page_and_leaves_earlier_snapshots_alone()
+    {
+        var random = new Random(3);
+        var paged = Empty();
+        for (var i = 0; i < 2000; i++)
+        {
+            paged[$"{i}"] = Bytes(random, i % 200 == 0 ? 1 << 20 : 50);
+        }
+
+        var before = paged.Snapshot();
+        var old = paged["7"];
+        paged["7"] = Bytes(random, 50);
+        var changed = Assert.Single(paged.Snapshot().Except(before, ReferenceEqualityComparer.Instance).Cast<Page>());
+        Assert.InRange(changed.Bytes.Length, 50, 8 << 10);
+
+        paged.Restore(before);
+        Assert.Equal(old, paged["7"]);
+        Assert.Equal<object>(before, paged.Snapshot(), ReferenceEquals);
+    }
+
+    [Fact]
+    public void An_oversized_value_is_refused_and_changes_nothing()
+    {
+        var paged = Empty();
+        paged["a"] = [1];
+        Assert.Throws<ArgumentException>(() => paged["a"] = new byte[Page.MaxLength]);
+        Assert.Equal([1], paged["a"]);
+        Assert.Throws<InvalidDataException>(() => paged.Restore([new(new byte[] { 9, 0, 0, 0 })]));
+    }
+
+    [Fact]
+    public void Combined_snapshots_split_into_their_parts()
+    {
+        Page[][] parts =
+        [
+            [new(new byte[1]), new(new byte[2])],
+            [],
+            [new(new byte[3])],
+        ];
+        var combined = Pages.Combine(parts);
+        Assert.Equal<IReadOnlyList<Page>>(parts, Pages.Split(combined), (a, b) => a.SequenceEqual(b));
+        Assert.Throws<InvalidDataException>(() => Pages.Split([.. combined.SkipLast(1)]));
+    }
+
+    private static PagedDictionary<string, byte[]> Empty() => new(Codec.Utf8, Codec.Bytes);
+
+    private static byte[] Bytes(Random random, int length)
+    {
+        var bytes = new byte[length];
+        random.NextBytes(bytes);
+        return bytes;
+    }
+
+    private static void AssertHolds(Dictionary<string, byte[]> oracle, PagedDictionary<string, byte[]> paged, int keys)
+    {
+        Assert.Equal(oracle.Count, paged.Count);
+        Assert.Equal(oracle.Keys.Order(), paged.Select(entry => entry.Key).Order());
+        Assert.Equal(paged.Snapshot().Sum(page => page.Bytes.Length), paged.ByteCount);
+        foreach (var key in Enumerable.Range(0, keys).Select(i => $"{i}"))
+        {
+            Assert.Equal(oracle.ContainsKey(key), paged.TryGetValue(key, out var value));
+            Assert.True(value.AsSpan().SequenceEqual(oracle.GetValueOrDefault(key)), key);
+        }
+    }
+}

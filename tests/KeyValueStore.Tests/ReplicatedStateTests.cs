@@ -1,0 +1,251 @@
+using System.Text;
+using Mommie.Replication;
+using Mommie.Replication.Backups;
+using Mommie.Replication.Clients;
+using Mommie.Replication.Messages;
+using Mommie.Replication.Replicas;
+using Mommie.Runtime.Wire;
+using Xunit;
+using CallAnswer = Mommie.Replication.Messages.Answer;
+
+namespace KeyValueStore.Tests;
+
+/// <summary>The library without a protocol: a test orders the batches.</summary>
+public sealed class ReplicatedStateTests
+{
+    private const string Operator = "c5";
+
+    private static readonly TimeSpan Forever = Timeout.InfiniteTimeSpan;
+
+    private readonly TestLog log = new();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public void A_bad_command_gets_the_same_error_at_every_replica_and_fails_alone()
+    {
+        Call[] calls =
+        [
+            Command("nonsense"),
+            Command("bug"),
+            new(CallKind.Command, "{"u8.ToArray()),
+            Command("huge"),
+            Command("count"),
+        ];
+        var answers = Execute(NewReplica(), "c1", calls);
+        Assert.Equal(Texts(answers), Texts(Execute(NewReplica(), "c1", calls)));
+        Assert.Equal(
+            [AnswerStatus.Rejected, AnswerStatus.Failed, AnswerStatus.Rejected, AnswerStatus.Failed, AnswerStatus.Ok],
+            answers.Select(answer => answer.Status)
+        );
+        Assert.Equal("no verb nonsense", Texts(answers)[0]);
+        Assert.Contains("the state machine threw InvalidOperationException", $"{log}");
+    }
+
+    [Fact]
+    public void A_fault_of_the_machine_is_not_answered() =>
+        Assert.Throws<InvalidOperationException>(() => Execute(NewReplica(), "c1", Command("disk")));
+
+    [Fact]
+    public void No_batch_of_a_Byzantine_client_stops_or_changes_a_replica()
+    {
+        var (random, replica) = (new Random(1), NewReplica());
+        Call[] calls = [Call.Of(CallKind.Upgrade, 2), Call.Of(CallKind.BeginBackup, 1), Command("get")];
+        var valid = new CallBatch(1, default, calls).Encode().Pages[0].Bytes;
+        for (var i = 0; i < TestTier.Size(300, 100_000); i++)
+        {
+            var bytes = valid[..(random.Next(3) == 0 ? random.Next(1, valid.Length) : valid.Length)].ToArray();
+            bytes[random.Next(bytes.Length)] = (byte)random.Next(256);
+            replica.Execute("c1", new([new(bytes)]));
+        }
+
+        Assert.Equal(["\"1\""], Texts(Execute(replica, "c1", Command("version"))));
+    }
+
+    [Fact]
+    public void An_upgrade_is_the_operators_goes_one_step_and_survives_a_restore()
+    {
+        var replica = NewReplica(new NewerTestMachine());
+        var upgrade = Call.Of(CallKind.Upgrade, 2);
+        Assert.Equal(AnswerStatus.Rejected, Execute(replica, "c1", upgrade)[0].Status);
+        Assert.Equal(AnswerStatus.Rejected, Execute(replica, Operator, Call.Of(CallKind.Upgrade, 20))[0].Status);
+        Assert.Equal(
+            ["\"1\"", "", "", "\"2\""],
+            Texts(Execute(replica, Operator, Command("version"), upgrade, upgrade, Command("version")))
+        );
+
+        var other = NewReplica(new NewerTestMachine());
+        other.Restore(replica.Snapshot());
+        Assert.Equal(["\"2\""], Texts(Execute(other, "c1", Command("version"))));
+        Assert.Throws<NotSupportedException>(() => NewReplica().Restore(replica.Snapshot()));
+        Assert.Throws<NotSupportedException>(() => Execute(NewReplica(), Operator, upgrade));
+    }
+
+    [Theory]
+    [InlineData("random answer", "answers differ at position 1")]
+    [InlineData("random state", "states differ at position 1")]
+    [InlineData("count", null)]
+    public async Task A_follower_logs_that_it_differs_from_the_leader(string verb, string? complaint)
+    {
+        var (leader, follower) = (NewReplica(), NewReplica());
+        var batcher = new CallBatcher(
+            [op => Task.FromResult((leader.Execute("c1", op), follower.Execute("c1", op)).Item1)],
+            1024
+        );
+        await batcher.SubmitAsync(Command(verb), Forever, Cancel);
+        await batcher.SubmitAsync(Command("get"), Forever, Cancel);
+        Assert.Equal(complaint is null ? 0 : 1, log.Lines.Count);
+        Assert.Contains(complaint ?? "", $"{log}");
+    }
+
+    [Fact]
+    public async Task Waiting_calls_share_batches_and_those_behind_a_large_answer_run_exactly_once()
+    {
+        var replica = NewReplica();
+        Execute(replica, "c1", Command("put", "large", new('x', 1 << 20)));
+        var (open, batches) = (new TaskCompletionSource(), new List<long>());
+        var batcher = new CallBatcher([Lane], 64 << 10);
+        var calls = Enumerable.Range(0, 100).Select(i => i % 25 == 10 ? Command("get", "large") : Command("count"));
+        var answers = calls.Select(call => batcher.SubmitAsync(call, Forever, Cancel)).ToList();
+        var withdrawn = batcher.SubmitAsync(Command("count"), TimeSpan.Zero, Cancel);
+        Assert.Contains(
+            "outcome is unknown",
+            (await Assert.ThrowsAsync<OutcomeUnknownException>(() => withdrawn)).Message
+        );
+        open.SetResult();
+
+        var texts = Texts(await Task.WhenAll(answers));
+        Assert.Equal(Enumerable.Range(1, 96).Select(i => $"\"{i}\""), texts.Where(text => text.Length < 10));
+        Assert.Equal(["\"96\""], Texts(Execute(replica, "c1", Command("get"))));
+        Assert.Equal(6, batches.Count);
+        Assert.All(batches, bytes => Assert.InRange(bytes, 1, 2 << 20));
+
+        async Task<PagedValue> Lane(PagedValue op)
+        {
+            await open.Task;
+            var result = replica.Execute("c1", op);
+            batches.Add(result.Length);
+            return result;
+        }
+    }
+
+    [Fact]
+    public async Task A_failed_lane_loses_only_its_own_batch()
+    {
+        var replica = NewReplica();
+        var batcher = new CallBatcher(
+            [_ => throw new IOException("disk"), op => Task.FromResult(replica.Execute("c1", op))],
+            1024
+        );
+        await Assert.ThrowsAsync<OutcomeUnknownException>(() => batcher.SubmitAsync(Command("count"), Forever, Cancel));
+        Assert.Equal(["\"1\""], Texts([await batcher.SubmitAsync(Command("count"), Forever, Cancel)]));
+    }
+
+    [Fact]
+    public async Task A_backup_holds_one_position_while_writes_and_state_transfers_go_on()
+    {
+        var (machine, random) = (new TestMachine(), new Random(2));
+        var replica = NewReplica(machine);
+        for (var i = 0; i < 40; i++)
+        {
+            Execute(replica, "c1", Command("put", $"{i}", new('x', random.Next(i % 4 == 0 ? 600_000 : 300))));
+        }
+
+        var expected = new PagedValue(machine.Snapshot());
+        var header = BackupHeader.Decode(Execute(replica, Operator, Call.Of(CallKind.BeginBackup, 0))[0].Payload);
+        using var scratch = new Scratch();
+        var hash = await BackupFile.WriteAsync(scratch["backup"], header, Parts().ToAsyncEnumerable());
+        var backup = BackupFile.Read(scratch["backup"]);
+        Assert.Equal((hash, expected), (backup.Hash, new PagedValue(backup.Pages)));
+
+        var bytes = await File.ReadAllBytesAsync(scratch["backup"], Cancel);
+        foreach (var at in new[] { 0, 14, 27, 38, bytes.Length / 2, bytes.Length - 1 })
+        {
+            byte[][] damaged = [bytes[..at], [.. bytes[..at], (byte)~bytes[at], .. bytes[(at + 1)..]]];
+            foreach (var content in damaged)
+            {
+                await File.WriteAllBytesAsync(scratch["damaged"], content, Cancel);
+                Assert.Throws<InvalidDataException>(() => BackupFile.Read(scratch["damaged"]));
+            }
+        }
+
+        IEnumerable<ReadOnlyMemory<byte>> Parts()
+        {
+            for (var offset = 0L; offset < header.Length; )
+            {
+                Execute(replica, "c1", Command("put", $"{random.Next(40)}", "later"));
+                var snapshot = replica.Snapshot();
+                (replica = NewReplica()).Restore(snapshot);
+                var part = Execute(replica, Operator, Call.Of(CallKind.ReadBackup, header.Position, offset))[0]
+                    .PayloadOrThrow();
+                offset += part.Length;
+                yield return part;
+            }
+        }
+    }
+
+    [Fact]
+    public void The_simple_form_is_history_independent_and_refuses_a_state_that_it_would_lose()
+    {
+        var (one, other) = (new Tags(), new Tags());
+        Array.ForEach(["a", "b", "c"], tag => one.Apply(tag));
+        Array.ForEach(["c", "a", "b"], tag => other.Apply(tag));
+        Assert.Equal(new PagedValue(one.Snapshot()), new PagedValue(other.Snapshot()));
+
+        var restored = new Tags();
+        restored.Restore(one.Snapshot());
+        Assert.Equal(4, restored.Apply("d"));
+
+        var lossy = new Lossy();
+        lossy.Apply("a");
+        Assert.Contains("setter", Assert.Throws<InvalidOperationException>(lossy.Snapshot).Message);
+    }
+
+    private static Call Command(string verb, string key = "", string value = "") =>
+        new(CallKind.Command, Codec.Json<TestCommand>().Encode(new(verb, key, value)));
+
+    private static IReadOnlyList<CallAnswer> Execute(ReplicatedState replica, string client, params Call[] calls) =>
+        AnswerBatch.Decode(replica.Execute(client, new CallBatch(0, default, calls).Encode())).Answers;
+
+    private static string[] Texts(IEnumerable<CallAnswer> answers) =>
+        [.. answers.Select(a => Encoding.UTF8.GetString(a.Payload.Span))];
+
+    private ReplicatedState NewReplica(TestMachine? machine = null) =>
+        new(
+            new CommandExecutor<TestCommand, string>(
+                machine ?? new(),
+                Codec.Json<TestCommand>(),
+                Codec.Json<string>(),
+                "r1",
+                log
+            ),
+            "r1",
+            Operator,
+            log
+        );
+
+    private sealed class Tags()
+        : StateMachine<(Dictionary<string, int> Lengths, HashSet<string> All), string, int>(([], []))
+    {
+        public override int Apply(string command)
+        {
+            State.Lengths[command] = command.Length;
+            State.All.Add(command);
+            return Math.Min(State.Lengths.Count, State.All.Count);
+        }
+    }
+
+    private sealed class Journal
+    {
+        public List<string> Lines { get; } = [];
+    }
+
+    private sealed class Lossy() : StateMachine<Journal, string, int>(new())
+    {
+        public override int Apply(string command)
+        {
+            State.Lines.Add(command);
+            return 0;
+        }
+    }
+}

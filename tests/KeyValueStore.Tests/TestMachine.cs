@@ -1,0 +1,70 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.Logging;
+using Mommie.Replication;
+using Mommie.Runtime.Wire;
+
+namespace KeyValueStore.Tests;
+
+internal sealed record TestCommand(string Verb, string Key = "", string Value = "", Type? Unserialisable = null);
+
+/// <summary>A key-value store that can also misbehave.</summary>
+internal class TestMachine : IStateMachine<TestCommand, string>
+{
+    private readonly PagedDictionary<string, string> values = new(Codec.Utf8, Codec.Utf8);
+    private int version = 1;
+
+    public virtual int LatestVersion => 1;
+
+    public string Apply(TestCommand command) =>
+        command.Verb switch
+        {
+            "put" => (values[command.Key] = command.Value)[..0],
+            "get" => values.GetValueOrDefault(command.Key, "none"),
+            "count" => values[command.Key] = $"{int.Parse(values.GetValueOrDefault(command.Key, "0"), null) + 1}",
+            "version" => $"{version}",
+            "random answer" => $"{Guid.NewGuid()}",
+            "random state" => (values[command.Key] = $"{Guid.NewGuid()}")[..0],
+            "huge" => new('x', 3 << 20),
+            "bug" => throw new InvalidOperationException($"{Guid.NewGuid()}"),
+            "disk" => throw new InvalidOperationException("wrapped", new IOException("no space left")),
+            _ => throw new CommandRejectedException($"no verb {command.Verb}"),
+        };
+
+    public IReadOnlyList<Page> Snapshot() => values.Snapshot();
+
+    public void Restore(IReadOnlyList<Page> pages) => values.Restore(pages);
+
+    public void UseVersion(int version) => this.version = version;
+}
+
+internal sealed class NewerTestMachine : TestMachine
+{
+    public override int LatestVersion => 2;
+}
+
+/// <summary>Collects warnings and errors.</summary>
+internal sealed class TestLog : ILogger
+{
+    public ConcurrentQueue<string> Lines { get; } = [];
+
+    public IDisposable? BeginScope<TState>(TState state)
+        where TState : notnull => null;
+
+    public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Warning;
+
+    public void Log<TState>(
+        LogLevel logLevel,
+        EventId eventId,
+        TState state,
+        Exception? exception,
+        Func<TState, Exception?, string> formatter
+    )
+    {
+        if (IsEnabled(logLevel))
+        {
+            Lines.Enqueue(formatter(state, exception));
+        }
+    }
+
+    public override string ToString() => string.Join('\n', Lines);
+}
