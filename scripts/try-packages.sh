@@ -8,9 +8,9 @@ nuget_source
 HOME=$(mktemp -d)
 export HOME DOTNET_CLI_HOME=$HOME PATH=$HOME/.dotnet/tools:$PATH
 unset NUGET_PACKAGES
-service=
+declare -A services=() addresses=()
 finish() {
-    [ -z "$service" ] || kill "$service" 2>/dev/null || true
+    kill -KILL "${services[@]}" 2>/dev/null || true
     rm -rf "$HOME"
 }
 trap finish EXIT
@@ -45,21 +45,59 @@ says '20 of 20 in '
 step dotnet new install Mommie.Templates
 step dotnet new mommie-service -n Shop
 step dotnet build Shop
-dotnet run --no-build --project Shop --urls http://127.0.0.1:0 >"$HOME/service" 2>&1 </dev/null &
-service=$!
-for _ in $(seq 100); do
-    address=$(sed -n 's/.*Now listening on: //p' "$HOME/service")
-    [ -z "$address" ] || break
-    sleep 0.2
-done
-[ -n "$address" ] || { echo "FAILED: dotnet run"; cat "$HOME/service"; exit 1; }
-step curl -sS --fail --max-time 20 -X PUT "$address/colour/red"
-step curl -sS --fail --max-time 20 "$address/colour"
+cd Shop
+[ "$(cat ./*.cs | wc -l)" -lt 80 ] || { echo "FAILED: the template has 80 lines of C# or more"; exit 1; }
+
+# serve NAME ARGUMENTS...: starts the service in the background, and notes its process and address.
+serve() {
+    local name=$1
+    dotnet bin/Debug/net10.0/Shop.dll "${@:2}" --urls http://127.0.0.1:0 >"$HOME/$name" 2>&1 </dev/null &
+    services[$name]=$!
+    for _ in $(seq 300); do
+        addresses[$name]=$(sed -n 's/.*Now listening on: //p' "$HOME/$name")
+        [ -z "${addresses[$name]}" ] || return 0
+        sleep 0.2
+    done
+    echo "FAILED: $name does not start"
+    cat "$HOME/$name"
+    exit 1
+}
+
+# stop NAME SIGNAL
+stop() {
+    kill "-$2" "${services[$1]}"
+    wait "${services[$1]}" 2>/dev/null || true
+    unset "services[$1]"
+}
+
+# call NAME METHOD PATH: retries on status 503, which an election may cause.
+call() { step curl -sS --fail --max-time 20 --retry 3 -X "$2" "${addresses[$1]}$3"; }
+
+serve all
+call all PUT /colour/red
+stop all TERM
+for replica in r1 r2 r3; do serve $replica --replica $replica; done
+call r2 GET /colour
 says '"red"'
-# `dotnet run` ends with what it started.
-kill "$service"
-wait "$service" || true
-service=
+
+# Each replica is killed in turn, so the leader is at least once.
+for pair in r1:r2 r2:r3 r3:r1; do
+    stop "${pair%:*}" KILL
+    call "${pair#*:}" PUT "/colour/$pair"
+    serve "${pair%:*}" --replica "${pair%:*}"
+    call "${pair%:*}" GET /colour
+    says "\"$pair\""
+done
+
+step mommie backup --final --keys keys -o service.backup
+for replica in r1 r2 r3; do stop $replica TERM; done
+step mommie new protocols --services
+step mommie keys protocols/PbftService.mommie --deployment protocols/pbft.deploy --members C=5 --restore service.backup -o keys2
+serve all --keys keys2
+call all GET /colour
+says '"r3:r1"'
+stop all TERM
+cd ..
 
 # The node of docs/assertions.md, as a reader makes it.
 # block LANGUAGE: the first block of this language on the page.

@@ -1,30 +1,45 @@
 using Microsoft.AspNetCore.Http.Features;
+using Mommie.Replication;
 using Mommie.Runtime.Hosting;
 using Service1;
 
 var builder = WebApplication.CreateBuilder(args);
-builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning).AddFilter("Service1", LogLevel.Warning);
-builder.Services.AddSingleton<LocalCluster>();
+var options = new ReplicationOptions
+{
+    Keys = builder.Configuration["keys"] ?? "keys",
+    Replica = builder.Configuration["replica"],
+};
+if (args is ["keys", var protocol, .. var addresses])
+{
+    ServiceKeys.Create(options.Keys, Enum.Parse<ReplicationProtocol>(protocol, ignoreCase: true), addresses);
+    return;
+}
+if (options.Replica is null && !Directory.Exists(options.Keys))
+    ServiceKeys.Create(options.Keys, ReplicationProtocol.Raft);
+
+builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning).AddFilter("Mommie", LogLevel.Warning);
+builder.Services.AddReplica<KeyValueStore, Command, Answer>(options).AddReplicatedClient<Command, Answer>(options);
 var app = builder.Build();
-var cluster = app.Services.GetRequiredService<LocalCluster>();
+var client = app.Services.GetRequiredService<ReplicatedClient<Command, Answer>>();
+app.MapGet("/{key}", (HttpRequest request) => InvokeAsync(request, path => new Get(path[^1])));
+app.MapPut("/{key}/{value}", (HttpRequest request) => InvokeAsync(request, path => new Put(path[^2], path[^1])));
+app.Run();
 
-app.MapGet("/{key}", (HttpRequest request) => AnswerAsync(request, path => new Get(path[^1])));
-app.MapPut("/{key}/{value}", (HttpRequest request) => AnswerAsync(request, path => new Put(path[^2], path[^1])));
-
-await cluster.StartAsync();
-await app.RunAsync();
-
-async Task<IResult> AnswerAsync(HttpRequest request, Func<string[], Call> callOf)
+async Task<IResult> InvokeAsync(HttpRequest request, Func<string[], Command> commandOf)
 {
     // Route values are decoded except for %2F, so the keys a/b and a%2Fb would be one.
     var target = request.HttpContext.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
     var path = Array.ConvertAll(target.Split('?')[0].TrimEnd('/').Split('/'), Uri.UnescapeDataString);
     try
     {
-        return Results.Ok(await cluster.CallAsync(callOf(path), request.HttpContext.RequestAborted));
+        return Results.Ok(await client.InvokeAsync(commandOf(path), request.HttpContext.RequestAborted));
     }
-    catch (CallRefusedException e)
+    catch (Exception e) when (e is CallRefusedException or CommandRejectedException)
     {
-        return Results.BadRequest(e.Message);
+        return Results.Problem(e.Message, statusCode: StatusCodes.Status400BadRequest);
+    }
+    catch (Exception e) when (e is CommandFailedException or OutcomeUnknownException or ServiceClosedException)
+    {
+        return Results.Problem(e.Message, statusCode: e is CommandFailedException ? 500 : 503);
     }
 }
