@@ -88,6 +88,22 @@ public sealed class NameTests
     }
 
     [Fact]
+    public async Task Unreserved_words_are_keywords_only_where_they_name_nothing()
+    {
+        await using var editor = await Editor.StartAsync();
+        const string Text =
+            "PROGRAM P ROLE A S; DURATION d; ENUM M { GET } NODE A IN S { VAR MAP<M, Int> m <- MAP{};\n"
+            + "TRANSITION T WHERE GET(m, GET, 0) > 0 EVERY d }";
+        await editor.OpenAsync("untitled:1", Text);
+        await editor.AskAboutAsync("textDocument/documentSymbol", "untitled:1");
+        var keywords = editor
+            .Workspace.Find("untitled:1")!
+            .Program.Colours.Where(c => c is { Line: 2, Colour: Api.Editing.WordColour.Keyword })
+            .Select(c => Text.Split('\n')[1].Substring(c.Column - 1, c.Length));
+        Assert.Equal(["TRANSITION", "WHERE", "GET", "EVERY"], keywords);
+    }
+
+    [Fact]
     public async Task Renaming_keeps_the_program_and_its_deployments_right()
     {
         await using var editor = await Editor.StartAsync();

@@ -15,6 +15,7 @@ public sealed class WritingTests
     [InlineData("    IF (KNOWN [", "R PRIMARY ME", "VAR")]
     [InlineData("    IF (KNOWN [PRIMARY, ME, NOONE] ", "Order Reply", "accepted")]
     [InlineData("    IF (KNOWN [PRIMARY, ME, NOONE] Order {{ ", "seqNo m", "client")]
+    [InlineData("    accepted <- ", "CONCAT SLICE GET", "EVERY")]
     [InlineData("    // acc", "", "accepted")]
     public async Task What_fits_in_a_body_is_proposed(string line, string wanted, string unwanted) =>
         await ProposesAsync("    accepted <- accepted UNION", line, wanted, unwanted);
@@ -23,6 +24,7 @@ public sealed class WritingTests
     [InlineData("  ", "VAR TRANSITION", "MODEL PUBLISH")]
     [InlineData("  VAR ", "Reply Int SET", "accepted")]
     [InlineData("  VAR SET<", "Reply Int", "accepted")]
+    [InlineData("  TRANSITION T ", "AFTER EVERY", "GET")]
     [InlineData("  TRANSITION T ON ", "submit", "done")]
     public async Task What_fits_in_a_node_is_proposed(string line, string wanted, string unwanted) =>
         await ProposesAsync("  VAR SET<Reply> accepted", line, wanted, unwanted);

@@ -53,6 +53,14 @@ public sealed class OneShotTests
     }
 
     [Fact]
+    public void A_timer_is_fixed_with_EVERY()
+    {
+        var text = Rounds("WHERE open AFTER pause", "open <- FALSE;");
+        var warning = Assert.Single(Verify(text, models: false).Diagnostics, d => d.Code == "MOM4018");
+        Assert.Equal(Rounds("WHERE open EVERY pause", "open <- FALSE;"), Apply(text, Assert.Single(warning.Fixes)));
+    }
+
+    [Fact]
     public void What_the_text_and_a_model_both_show_is_reported_once()
     {
         var report = Verify(Rounds("WHERE open", "open <- FALSE;"));
@@ -66,6 +74,7 @@ public sealed class OneShotTests
     [InlineData("WHEN [P >= 1, ME, NOONE] Hello", "")]
     [InlineData("WHEN [q P == 1, ME, NOONE] Hello WHERE open", "open <- FALSE;")]
     [InlineData("WHERE open && first == NIL AFTER pause", "first <- SOME(round); open <- FALSE;")]
+    [InlineData("WHERE open EVERY pause", "open <- FALSE;")]
     [InlineData("WHERE ballot == 0", "ballot <- 1;")]
     [InlineData("WHERE closed < 1 AFTER pause", "")]
     [InlineData("FOR Int r IN { round } WHERE open AFTER pause", "open <- FALSE;")]
