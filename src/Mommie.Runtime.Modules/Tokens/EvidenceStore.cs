@@ -16,14 +16,15 @@ internal sealed class EvidenceStore(int principals, long budget)
     // What a statement takes besides its record and its tokens, about.
     private const int Frame = 256;
 
-    private readonly Dictionary<WireStatement, Token[]> tokens = [];
+    private readonly Dictionary<WireStatement, (Token[] Tokens, int Payer)> tokens = [];
     private readonly long[] used = new long[principals];
 
     /// <summary>How many statements there is evidence for.</summary>
     public int Count => tokens.Count;
 
     /// <summary>Each statement with its tokens.</summary>
-    public IEnumerable<KeyValuePair<WireStatement, Token[]>> All => tokens;
+    public IEnumerable<KeyValuePair<WireStatement, Token[]>> All =>
+        tokens.Select(entry => KeyValuePair.Create(entry.Key, entry.Value.Tokens));
 
     /// <summary>Whether one of some tokens is of a scheme.</summary>
     public static bool HasScheme(ReadOnlySpan<Token> tokens, int scheme)
@@ -42,7 +43,7 @@ internal sealed class EvidenceStore(int principals, long budget)
     /// <summary>The evidence for a statement.</summary>
     /// <param name="statement">The statement.</param>
     /// <returns>Its tokens; null where there are none.</returns>
-    public Token[]? Find(WireStatement statement) => tokens.GetValueOrDefault(statement);
+    public Token[]? Find(WireStatement statement) => tokens.GetValueOrDefault(statement).Tokens;
 
     /// <summary>Whether an issuer has room left. What it already has stays in any case.</summary>
     /// <param name="issuer">The issuer.</param>
@@ -50,37 +51,36 @@ internal sealed class EvidenceStore(int principals, long budget)
     public bool HasRoom(int issuer) => used[issuer] < budget;
 
     /// <summary>Keeps a token.</summary>
-    /// <param name="issuer">The statement's issuer.</param>
+    /// <param name="payer">Whose quota a new statement is charged to: its issuer, or whoever cited it.</param>
     /// <param name="statement">The statement.</param>
     /// <param name="token">The token; the first one of a scheme is kept.</param>
     /// <returns>Whether it is new.</returns>
-    public bool Keep(int issuer, WireStatement statement, Token token)
+    public bool Keep(int payer, WireStatement statement, Token token)
     {
         ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(tokens, statement, out _);
-        if (known is null)
+        if (known.Tokens is null)
         {
-            known = [];
-            used[issuer] += Frame + statement.Record.Length;
+            known = ([], payer);
+            used[payer] += Frame + statement.Record.Length;
         }
 
-        if (HasScheme(known, token.Scheme))
+        if (HasScheme(known.Tokens, token.Scheme))
         {
             return false;
         }
 
-        known = [.. known, token];
-        used[issuer] += token.Bytes.Length;
+        known.Tokens = [.. known.Tokens, token];
+        used[known.Payer] += token.Bytes.Length;
         return true;
     }
 
     /// <summary>Drops the evidence for a statement.</summary>
-    /// <param name="issuer">Its issuer.</param>
     /// <param name="statement">The statement.</param>
-    public void Forget(int issuer, WireStatement statement)
+    public void Forget(WireStatement statement)
     {
         if (tokens.Remove(statement, out var known))
         {
-            used[issuer] -= Frame + statement.Record.Length + known.Sum(t => (long)t.Bytes.Length);
+            used[known.Payer] -= Frame + statement.Record.Length + known.Tokens.Sum(t => (long)t.Bytes.Length);
         }
     }
 }

@@ -126,13 +126,7 @@ public sealed class Notary : INotary, IEvidenceHolder, IDisposable
     }
 
     /// <inheritdoc/>
-    public void Forget(WireStatement statement)
-    {
-        if (principals.TryGetNumber(statement.Issuer, out var issuer))
-        {
-            parts.Store.Forget(issuer, statement);
-        }
-    }
+    public void Forget(WireStatement statement) => parts.Store.Forget(statement);
 
     bool IEvidenceHolder.Restore(WireStatement statement, Token token)
     {

@@ -48,7 +48,7 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
                 var isNew = false;
                 foreach (var token in each.Evidence)
                 {
-                    isNew |= parts.Store.Keep(each.Issuer, each.Statement, token);
+                    isNew |= parts.Store.Keep(each.Payer, each.Statement, token);
                 }
 
                 if (each.Statement.RecordType == parts.Codec.Attestation && parts.Attestations is { } others)
@@ -186,7 +186,7 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
             : text.Verifiers.Contains(parts.Me) ? Verify(text, list, issuer == channel)
             : parts.Rules.IsAttester(text, parts.Me) && !text.IsAuditor(parts.Me)
                 ? Witness(text, list, issuer == channel)
-            : Audit(text, list);
+            : Audit(text, list, issuer);
     }
 
     // What the last statement cites; it comes to stand before it.
@@ -211,7 +211,10 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
                 continue;
             }
 
-            var refusal = cited.Issuer == parts.Me ? "it cites a statement of this node itself" : Audit(cited, list);
+            var refusal =
+                cited.Issuer == parts.Me
+                    ? "it cites a statement of this node itself"
+                    : Audit(cited, list, opened[place].Issuer);
             if (refusal is not null)
             {
                 return refusal;
@@ -275,7 +278,7 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
         return CheckEvidence(text, list, true, out var statement)
             ?? (
                 parts.Rules.IsAuditable(text, verified, byChannel)
-                    ? Take(text, list, statement)
+                    ? Take(text, list, statement, text.Issuer)
                     : "its evidence is missing"
             );
     }
@@ -334,7 +337,7 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
     }
 
     // As an auditor: by evidence alone.
-    private string? Audit(in StatementText text, in TokenList list)
+    private string? Audit(in StatementText text, in TokenList list, int payer)
     {
         if (!text.IsAuditor(parts.Me))
         {
@@ -345,7 +348,7 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
         return CheckEvidence(text, list, text.Verifiers.Contains(parts.Me), out var statement)
             ?? (
                 parts.Rules.Convinces(text, parts.Me, verified)
-                    ? Take(text, list, statement)
+                    ? Take(text, list, statement, payer)
                     : "its evidence does not convince this node"
             );
     }
@@ -391,10 +394,10 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
         return false;
     }
 
-    private string? Take(in StatementText text, in TokenList list, WireStatement statement)
+    private string? Take(in StatementText text, in TokenList list, WireStatement statement, int payer)
     {
         var held = parts.Store.Find(statement);
-        if (held is null && !parts.Authenticator.IsRecalling && !parts.Store.HasRoom(text.Issuer))
+        if (held is null && !parts.Authenticator.IsRecalling && !parts.Store.HasRoom(payer))
         {
             return EvidenceQuotaFull;
         }
@@ -412,12 +415,15 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
             }
         }
 
-        opened.Add(new(statement, text.Issuer, evidence));
+        opened.Add(new(statement, text.Issuer, evidence) { Payer = payer });
         return null;
     }
 
     private readonly record struct Opened(WireStatement Statement, int Issuer, Token[] Evidence)
     {
+        /// <summary>Whose quota its evidence is charged to.</summary>
+        public int Payer { get; init; }
+
         public bool IsCited { get; init; }
 
         public bool IsWitnessed { get; init; }

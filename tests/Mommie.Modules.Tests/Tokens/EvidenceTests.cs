@@ -140,6 +140,22 @@ public sealed class EvidenceTests
     }
 
     [Fact]
+    public void Cited_evidence_is_charged_to_the_citer()
+    {
+        var deployment = Of([Codes], [Line(Everybody, Everybody, "ED25519")]);
+        using var small = new Notary(deployment.Plan, RecordTypes, "r2", deployment.Keys.Of("r2"), 700);
+        var requests = Enumerable.Range(0, 5).Select(i => Said("c", "r1", Set("r2"), $"{i}")).ToArray();
+        Assert.All(requests, r => Assert.Null(deployment.Open("r1", deployment.Sealed(r, "r1")).Refusal));
+        var order = Said("r1", "r2", Set(""), "an order");
+        bool Accepts(byte[] message) => small.Open(message, null, []) is null;
+
+        Assert.Equal([true, true, true, false], requests[..4].Select(r => Accepts(deployment.Sealed(order, "r2", r))));
+        Assert.True(Accepts(deployment.Sealed(Said("c", "r2", Set("r3")), "r2")));
+        small.Forget(requests[0]);
+        Assert.True(Accepts(deployment.Sealed(order, "r2", requests[4])));
+    }
+
+    [Fact]
     public void Nobody_but_the_sender_makes_a_node_check_what_a_message_cites()
     {
         var deployment = Of([Codes], [Line(Everybody, Everybody, "ED25519")]);
