@@ -69,6 +69,17 @@ internal sealed class Generated
                 .. NodeGenerator.Generate(new SourceText("test.mommie", text), null, byHand).Files,
                 new EmittedFile("Bodies.cs", bodies),
             ];
+        return OfFiles(files, members, constants, durations);
+    }
+
+    /// <summary>The same for C# that was generated earlier.</summary>
+    internal static Generated OfFiles(
+        IReadOnlyList<EmittedFile> files,
+        string members,
+        string constants,
+        string durations
+    )
+    {
         var program = LoadedProgram.Load(Compiled(files), hasApplication: false).Program;
         var roles = Pairs(members).ToDictionary(p => p.Key, IReadOnlyList<Principal> (p) => Names(p.Value));
         return new(

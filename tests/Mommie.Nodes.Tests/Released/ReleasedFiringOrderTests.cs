@@ -1,0 +1,127 @@
+using System.Security.Cryptography;
+using System.Text;
+using Mommie.Runtime;
+using Mommie.Runtime.Nodes;
+using Xunit;
+
+namespace Mommie.Nodes.Tests.Released;
+
+/// <summary>
+/// A format 1 log holds fingerprints of effects in their order, so its replay must fire exactly as the release did. The hashes
+/// come from this schedule on the released generator and runtime: PBFT with reordering, duplicates and view changes.
+/// </summary>
+public sealed class ReleasedFiringOrderTests : IDisposable
+{
+    private const int Steps = 20_000;
+    private const int Clients = 24;
+
+    private readonly IncrementalHash effects = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+    private readonly List<(Principal To, WireStatement Statement, IReadOnlyList<WireStatement> Citing)> inFlight = [];
+
+    [Theory]
+    [InlineData(0, "A9530A82E0EB7DFA")]
+    [InlineData(1, "A45137FD09CF1CBD")]
+    [InlineData(2, "1FBA9CBCE179DF3D")]
+    [InlineData(4, "7EDCD11422FBF3C9")]
+    public void A_replay_has_the_effects_of_the_release(int seed, string hash)
+    {
+        TestTier.Sample(seed, 0);
+        var nodes = StartNodes();
+        var random = new Random(seed);
+        var now = TimeSpan.Zero;
+        for (var step = 0; step < Steps; step++)
+        {
+            INodeCore node;
+            if (random.Next(60) == 0)
+            {
+                node = nodes[new($"c{random.Next(Clients) + 1}")];
+                node.Call(node.Example("submit", step));
+            }
+            else if (step % 5000 == 4999 || inFlight.Count == 0)
+            {
+                now += TimeSpan.FromSeconds(inFlight.Count == 0 ? 0.01 : 1.1);
+                AdvanceReplicas(nodes.Values, now);
+                continue;
+            }
+            else
+            {
+                node = DeliverOne(nodes, random);
+            }
+
+            if (random.Next(3) > 0)
+                while (node.Run()) { }
+        }
+
+        Assert.Equal(hash, Convert.ToHexString(effects.GetHashAndReset())[..16]);
+    }
+
+    public void Dispose() => effects.Dispose();
+
+    private static void AdvanceReplicas(IEnumerable<INodeCore> nodes, TimeSpan now)
+    {
+        foreach (var replica in nodes.Where(node => node.Role == "Replica"))
+        {
+            replica.Advance(now);
+            while (replica.Run()) { }
+        }
+    }
+
+    private Dictionary<Principal, INodeCore> StartNodes()
+    {
+        var program = Generated.Of(
+            File.ReadAllText(Repository.PathOf("specs", "Pbft", "Pbft.mommie")),
+            "R=r1 r2 r3 r4;C=" + string.Join(' ', Enumerable.Range(1, Clients).Select(i => $"c{i}")),
+            "f=1;period=8;window=16"
+        );
+        var timeouts = new Dictionary<string, TimeSpan>
+        {
+            ["requestTimeout"] = TimeSpan.FromSeconds(1),
+            ["newViewTimeout"] = TimeSpan.FromSeconds(2),
+        };
+        return program.Setting.Principals.ToDictionary(
+            me => me,
+            INodeCore (me) =>
+            {
+                var core = (NodeCore)program.Program.Create(program.Setting, me, null, new Host(this, me));
+                core.Revise(timeouts, program.Setting.BudgetPerIssuer);
+                core.ReplaysFormat1 = true;
+                core.Start(TimeSpan.Zero);
+                while (core.Run()) { }
+                return core;
+            }
+        );
+    }
+
+    private INodeCore DeliverOne(Dictionary<Principal, INodeCore> nodes, Random random)
+    {
+        var next = random.Next(Math.Min(inFlight.Count, 60));
+        var (to, statement, citing) = inFlight[next];
+        if (random.Next(10) > 0)
+            inFlight.RemoveAt(next);
+        foreach (var cited in citing.Where(cited => cited.Issuer != to))
+            nodes[to].DeliverCited(cited, statement.Issuer);
+        nodes[to].Deliver(statement, cited: false);
+        return nodes[to];
+    }
+
+    private sealed class Host(ReleasedFiringOrderTests test, Principal me) : INodeHost
+    {
+        public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing)
+        {
+            Hash("p", statement);
+            foreach (var cited in citing)
+                Hash("c", cited);
+            test.inFlight.AddRange(statement.Verifiers.Where(to => to != me).Select(to => (to, statement, citing)));
+        }
+
+        public void Emit(NodeCall output) => test.effects.AppendData(Encoding.UTF8.GetBytes(output.ToString()));
+
+        public void Retire(WireStatement statement) => Hash("r", statement);
+
+        private void Hash(string kind, WireStatement statement)
+        {
+            test.effects.AppendData(Encoding.UTF8.GetBytes($"{kind}{me}{statement.Issuer}{statement.RecordType}"));
+            test.effects.AppendData(statement.Record.Span);
+        }
+    }
+}
