@@ -155,6 +155,17 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
 
     // What is not enabled in the end, and which condition stands in the way.
     let last = graph.States[turn]
+
+    // EVERY keeps no fired instances.
+    let firedOnTheWay =
+        lasso.Way @ lasso.Cycle
+        |> List.filter (fun h -> h.Does >= 0)
+        |> List.map (fun h -> graph.Duties[h.Does])
+        |> List.filter (fun d -> d.Kind = StepKind.Transition)
+        |> List.filter (fun d -> isPeriodic world.Instances[d.Instance].Plan.Transitions[d.Transition].Transition)
+        |> List.map (fun d -> d.Instance, d.Transition)
+        |> Set.ofList
+
     let explainer = StepDiagnosis.Explainer(started, Machine started)
 
     world.Instances
@@ -171,6 +182,7 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
                 if
                     t.Transition.On.IsNone
                     && not hasFired
+                    && not (firedOnTheWay.Contains(i, k))
                     && not (result.Exists(fun r -> r.Name = name))
                 then
                     say name (explainer.NotEnabled(i, k, last)).Message))

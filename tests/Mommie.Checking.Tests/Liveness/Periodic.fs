@@ -138,6 +138,13 @@ let tests: Test =
                     if verdict = "violated" then
                         assertReplays text result
                 }
+            test "a counterexample explains what is starved, not what cycles" {
+                let text =
+                    property (blinking + "\nTRANSITION Once WHERE p @@{ n <- 1; @@}") "FAIR d" "EVENTUALLY r.n == 1"
+
+                let names = (check text).Violation.Value.Values |> List.map _.Name
+                Expect.equal (names |> List.filter _.StartsWith("never")) [ "never: u.Once" ] "explained"
+            }
             test "random programs" {
                 let verdicts = [ 1 .. Tier.pick 12 500 ] |> List.choose compareOne
                 Expect.equal (Set.ofList verdicts) (set [ "holds"; "violated" ]) "both verdicts occur"
