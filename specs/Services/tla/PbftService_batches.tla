@@ -94,6 +94,9 @@ vars ==
 \* A statement with auditors A is auditable by all of B.
 Covers(A, B) == B \subseteq A \/ ANYONE \in A
 
+\* m[x], or y if x is no key of m. y is evaluated in both cases.
+Get(m2, x2, y) == (m2 @@ (x2 :> y))[x2]
+
 \* The maps from some of A to B.
 PartialMaps(A, B) == UNION {[S -> B] : S \in SUBSET A}
 
@@ -118,6 +121,9 @@ Remainder(m2, n2) ==
 
 \* The sequences over a set with at most n members.
 Sequences_(A, n3) == UNION {[1..x2 -> A] : x2 \in 0..n3}
+
+\* The elements of S with m <= index < n, counting from 0.
+Slice(S, m2, n2) == SubSeq(S, IF m2 < 0 THEN 1 ELSE m2 + 1, IF n2 > Len(S) THEN Len(S) ELSE n2)
 
 primary(v) == OrderR[Remainder(v, Cardinality(R)) + 1]  \* PbftService.mommie:62
 

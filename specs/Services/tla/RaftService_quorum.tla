@@ -94,12 +94,18 @@ vars ==
 ------------------------------------------------------------------------------
 \* Values.
 
+\* m[x], or y if x is no key of m. y is evaluated in both cases.
+Get(m, x, y) == (m @@ (x :> y))[x]
+
 Max(S) == CHOOSE x \in S : \A y \in S : x >= y
 
 Min(S) == CHOOSE x \in S : \A y \in S : x <= y
 
 \* A quorum has at least one member.
 IsPositive(n2) == n2 > 0 \/ Assert(FALSE, <<"a quorum of this many issuers", n2>>)
+
+\* The elements of S with m <= index < n, counting from 0.
+Slice(S, m, n2) == SubSeq(S, IF m < 0 THEN 1 ELSE m + 1, IF n2 > Len(S) THEN Len(S) ELSE n2)
 
 majority == (Cardinality(R) \div 2) + 1  \* RaftService.mommie:60
 
