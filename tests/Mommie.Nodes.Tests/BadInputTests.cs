@@ -14,6 +14,9 @@ public sealed class BadInputTests(ITestOutputHelper output)
     private const string Paxos = "P=p1 p2;A=a1 a2 a3;L=l1";
     private const string Replicas = "C=c1 c2;R=r1 r2 r3 r4";
     private const string Register = "W=w1;D=d1;S=s1 s2 s3 s4 s5";
+    private const string Service = "f=1;batchSize=4;pipeline=2;period=4;window=8;maxBackoff=4";
+    private const string Durations =
+        "requestTimeout newViewTimeout orderTimeout voteTimeout forwardTimeout checkpointTimeout backlogTimeout";
 
     // A program that tolerates no liars need not answer: it only must not fail.
     [Theory]
@@ -25,6 +28,7 @@ public sealed class BadInputTests(ITestOutputHelper output)
     [InlineData("PrimaryBackup/PrimaryBackupRepaired", Replicas, "f=1;PRIMARY=r1", "c2 r4", "c1 submit", 10, true)]
     [InlineData("Register/RegisterCertified", Register, "f=1;WRITER=w1;BLANK=o", "s4", "w1 write;d1 read", 10, true)]
     [InlineData("Register/RegisterMasking", Register, "f=1;WRITER=w1;BLANK=o", "s5", "w1 write;d1 read", 10, true)]
+    [InlineData("Services/PbftService", Replicas, Service, "c2 r4", "c1 submit", 10, true)]
     [InlineData("TwoPhase/TwoPhase", "TM=t1;RM=m1 m2 m3", "", "m3", "t1 begin", 1, false)]
     public void Liars_neither_stop_nor_fill_a_node(
         string path,
@@ -39,7 +43,7 @@ public sealed class BadInputTests(ITestOutputHelper output)
         TestTier.Sample(path, "Bracha/Bracha", "Pbft/Pbft", "Register/RegisterCertified");
         var statements = TestTier.Size(2_000, 1_000_000);
         var text = File.ReadAllText(Repository.PathOf("specs", path + ".mommie"));
-        var program = Generated.Of(text, members, constants, "requestTimeout newViewTimeout orderTimeout voteTimeout");
+        var program = Generated.Of(text, members, constants, Durations);
         var liar = new Liar(program, liars, Heard(program), seed: 1);
         var cluster = new Cluster(program, liars);
         var honest = cluster.Nodes.Values.ToList();
