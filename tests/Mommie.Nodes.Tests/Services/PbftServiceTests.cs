@@ -1,0 +1,205 @@
+using Mommie.Runtime.Nodes;
+using Xunit;
+
+namespace Mommie.Nodes.Tests.Services;
+
+/// <summary>Liveness and bounded state of PbftService, which its MODELs do not check. Every DURATION is one second.</summary>
+public sealed class PbftServiceTests
+{
+    private const int Period = 4;
+
+    private static readonly string[] Replicas = ["r1", "r2", "r3", "r4"];
+
+    private static readonly Generated Program = Generated.Of(
+        File.ReadAllText(Repository.PathOf("specs", "Services", "PbftService.mommie")),
+        "C=c1 c2 c3;R=r1 r2 r3 r4",
+        $"f=1;batchSize=2;pipeline=1;period={Period};window=8;maxBackoff=8",
+        "forwardTimeout requestTimeout newViewTimeout checkpointTimeout backlogTimeout"
+    );
+
+    private readonly PartitionedCluster cluster = new(Program);
+
+    [Fact]
+    public void Concurrent_requests_share_a_slot()
+    {
+        cluster.Submit("c1", "c2", "c3");
+        Assert.Equal(3, cluster.Answers);
+        AssertAll(Replicas, "applied", 2);
+    }
+
+    [Fact]
+    public void An_idle_cluster_publishes_nothing()
+    {
+        Serve(Period + 1);
+        var published = cluster.Published.Count;
+        cluster.Wait(20);
+        Assert.Equal(published, cluster.Published.Count);
+    }
+
+    [Fact]
+    public void State_stays_flat_with_a_replica_down()
+    {
+        cluster.Down.Add("r4");
+        Serve(2 * Period);
+        var before = Footprint();
+        Serve(50 * Period);
+        Assert.Equal(before, Footprint());
+
+        (long Held, int Pending) Footprint() =>
+            (Replicas.Append("c1").Sum(node => cluster[node].Counters.Held), cluster.Pending);
+    }
+
+    [Fact]
+    public void A_replica_that_missed_views_and_checkpoints_rejoins_an_idle_cluster()
+    {
+        cluster.Down.Add("r4");
+        ReplacePrimary("r1");
+        ReplacePrimary("r2");
+        Serve((3 * Period) + 1);
+        cluster.Down.Clear();
+        cluster.Wait(3);
+        AssertAll(Replicas, "view", 2);
+        AssertAll(Replicas, "applied", cluster.Number("r3", "applied"));
+        Assert.Equal(cluster["r3"].ApplicationState(), cluster["r4"].ApplicationState());
+
+        cluster.Down.Add("r1");
+        Serve(2 * Period);
+    }
+
+    [Fact]
+    public void A_replica_catches_up_although_the_primary_is_gone()
+    {
+        cluster.Down.Add("r4");
+        Serve(Period + 2);
+        cluster.Down.Clear();
+        cluster.Down.Add("r1");
+        cluster.Wait(3);
+        Assert.Equal(Period + 2, cluster.Number("r4", "applied"));
+    }
+
+    [Fact]
+    public void State_transfer_answers_the_requests_that_it_skips()
+    {
+        cluster.Down.Add("r4");
+        cluster.Reaches = (statement, to) => to != "c2" || statement.Issuer.Name is "r3" or "r4";
+        cluster.Submit("c2");
+        Serve(Period);
+        Assert.Equal(Period, cluster.Answers);
+        cluster.Down.Clear();
+        cluster.Wait(2);
+        Assert.Equal(Period + 1, cluster.Answers);
+    }
+
+    [Fact]
+    public void A_request_that_reaches_one_backup_is_forwarded()
+    {
+        cluster.Reaches = (statement, to) => statement.Issuer.Name != "c1" || to == "r3";
+        cluster.Submit("c1");
+        cluster.Wait(10);
+        Assert.Equal(1, cluster.Answers);
+        AssertAll(Replicas, "view", 0);
+    }
+
+    [Fact]
+    public void A_replica_that_suspects_alone_still_votes()
+    {
+        cluster.Reaches = (statement, to) => Is(statement, "Request") ? to == "r4" : !Is(statement, "Forward");
+        cluster.Submit("c2");
+        cluster.Wait(10);
+        Assert.Equal(0, cluster.Number("r4", "suspected"));
+        cluster.Reaches = (statement, _) => statement.Issuer.Name != "c2" && !Is(statement, "Forward");
+        cluster.Down.Add("r3");
+        Serve(2 * Period);
+        AssertAll(Replicas, "view", 0);
+    }
+
+    [Fact]
+    public void A_view_change_after_a_stall_carries_no_certificates()
+    {
+        Serve(Period - 1);
+        cluster.Down.Add("r1");
+        cluster.Submit("c1");
+        cluster.Wait(3);
+        Assert.Equal(Period, cluster.Answers);
+        Assert.Equal([0, 0, 0], cluster.Published.Where(p => Is(p.Statement, "ViewChange")).Select(p => p.Citations));
+    }
+
+    [Fact]
+    public void A_slot_that_one_replica_executed_survives_a_view_change()
+    {
+        cluster.Reaches = (statement, to) => !Is(statement, "Commit") || to == "r1";
+        cluster.Submit("c1");
+        var oldCommits = cluster.Published.Select(p => p.Statement).Where(s => Is(s, "Commit")).ToHashSet();
+        cluster.Down.Add("r1");
+        cluster.Wait(2);
+        AssertAll(Replicas[1..], "view", 1);
+        cluster.Reaches = (statement, _) => !oldCommits.Contains(statement);
+        cluster.Wait(1);
+        Assert.Equal(1, cluster.Answers);
+        Assert.Equal(cluster["r1"].ApplicationState(), cluster["r2"].ApplicationState());
+    }
+
+    [Fact]
+    public void Timeouts_double_with_each_failed_view_and_reset_on_progress()
+    {
+        cluster.Reaches = (statement, _) => !Is(statement, "Prepare");
+        cluster.Submit("c1");
+        var entered = new List<int>();
+        for (var second = 1; entered.Count < 5 && second < 60; second++)
+        {
+            cluster.Wait(1);
+            if (cluster.Number("r1", "view") > entered.Count)
+                entered.Add(second);
+        }
+
+        // Each view lasts its timeout (1, 2, 4, 8, 8) plus checkpointTimeout.
+        Assert.Equal([2, 5, 10, 19, 28], entered);
+        cluster.Reaches = (_, _) => true;
+        cluster.Wait(1);
+        Assert.Equal(1, cluster.Answers);
+        AssertAll(Replicas, "backoff", 1);
+    }
+
+    [Fact]
+    public void A_replica_that_waits_for_a_state_drops_its_backlog()
+    {
+        cluster.Down.Add("r4");
+        Serve(Period);
+        cluster.Down.Clear();
+        cluster.Reaches = (statement, to) => to != "r4" || !Is(statement, "Checkpoint");
+        Serve((20 * Period) + 1);
+        var backlog = cluster["r4"].Counters.Held;
+        cluster.Wait(1);
+        Assert.InRange(cluster["r4"].Counters.Held, 0, backlog / 4);
+        cluster.Reaches = (_, _) => true;
+        cluster.Wait(2);
+        AssertAll(Replicas, "applied", (21 * Period) + 1);
+    }
+
+    private static bool Is(WireStatement statement, string record) =>
+        Program.Program.RecordTypes[statement.RecordType] == record;
+
+    // Answers calls of c1 without any timeout.
+    private void Serve(int calls)
+    {
+        var before = cluster.Answers;
+        for (var i = 0; i < calls; i++)
+            cluster.Submit("c1");
+        Assert.Equal(before + calls, cluster.Answers);
+    }
+
+    // The primary's proposals are lost until the view changes.
+    private void ReplacePrimary(string primary)
+    {
+        var before = cluster.Answers;
+        var view = cluster.Number(primary, "view");
+        cluster.Reaches = (statement, _) =>
+            statement.Issuer.Name != primary || !Is(statement, "Prepare") || cluster.Number(primary, "view") > view;
+        cluster.Submit("c1");
+        cluster.Wait(3);
+        Assert.Equal(before + 1, cluster.Answers);
+    }
+
+    private void AssertAll(string[] replicas, string variable, long value) =>
+        Assert.All(replicas, replica => Assert.Equal(value, cluster.Number(replica, variable)));
+}
