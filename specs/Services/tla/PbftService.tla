@@ -33,31 +33,31 @@ VARIABLES
   byz,                    \* the Byzantine principals
   externs,                \* how EXTERNs with opaque results answer: "free" or "adversarial"
   executeAnswers,         \* what execute has answered, by history and arguments
-  answered,               \* VAR Int, PbftService.mommie:68
-  open,                   \* VAR OPTION<Op>, PbftService.mommie:69
-  asked,                  \* GHOST VAR SET<Request>, PbftService.mommie:70
-  accepted,               \* GHOST VAR SET<(Request, Result)>, PbftService.mommie:71
+  answered,               \* VAR Int, PbftService.mommie:69
+  open,                   \* VAR OPTION<Op>, PbftService.mommie:70
+  asked,                  \* GHOST VAR SET<Request>, PbftService.mommie:71
+  accepted,               \* GHOST VAR SET<(Request, Result)>, PbftService.mommie:72
   calls_submit,           \* how often submit was called
-  view,                   \* VAR Int, PbftService.mommie:98
-  active,                 \* VAR Bool, PbftService.mommie:100
-  locked,                 \* VAR MAP<Int, Int>, PbftService.mommie:101
-  voted,                  \* VAR Int, PbftService.mommie:103
-  votes,                  \* VAR Int, PbftService.mommie:105
-  prepared,               \* VAR MAP<Int, Prepare>, PbftService.mommie:107
-  suspected,              \* VAR Int, PbftService.mommie:109
-  backoff,                \* VAR Int, PbftService.mommie:110
-  queue,                  \* VAR SEQ<Request>, PbftService.mommie:113
-  queued,                 \* VAR MAP<Client, Int>, PbftService.mommie:114
-  forwarded,              \* VAR MAP<Client, Int>, PbftService.mommie:116
-  applied,                \* VAR Int, PbftService.mommie:119
-  last,                   \* VAR MAP<Client, Int>, PbftService.mommie:121
-  answers,                \* VAR MAP<Client, Result>, PbftService.mommie:122
-  unsaved,                \* VAR Int, PbftService.mommie:124
-  stable,                 \* VAR Int, PbftService.mommie:127
-  floor,                  \* VAR Int, PbftService.mommie:129
-  horizon,                \* VAR Int, PbftService.mommie:131
-  log,                    \* GHOST VAR MAP<Int, SEQ<Request>>, PbftService.mommie:133
-  executed,               \* GHOST VAR SEQ<(Int, Request, Result)>, PbftService.mommie:135
+  view,                   \* VAR Int, PbftService.mommie:99
+  active,                 \* VAR Bool, PbftService.mommie:101
+  locked,                 \* VAR MAP<Int, Int>, PbftService.mommie:102
+  voted,                  \* VAR Int, PbftService.mommie:104
+  votes,                  \* VAR Int, PbftService.mommie:106
+  prepared,               \* VAR MAP<Int, Prepare>, PbftService.mommie:108
+  suspected,              \* VAR Int, PbftService.mommie:110
+  backoff,                \* VAR Int, PbftService.mommie:111
+  queue,                  \* VAR SEQ<Request>, PbftService.mommie:114
+  queued,                 \* VAR MAP<Client, Int>, PbftService.mommie:115
+  forwarded,              \* VAR MAP<Client, Int>, PbftService.mommie:117
+  applied,                \* VAR Int, PbftService.mommie:120
+  last,                   \* VAR MAP<Client, Int>, PbftService.mommie:122
+  answers,                \* VAR MAP<Client, Result>, PbftService.mommie:123
+  unsaved,                \* VAR Int, PbftService.mommie:125
+  stable,                 \* VAR Int, PbftService.mommie:128
+  floor,                  \* VAR Int, PbftService.mommie:130
+  horizon,                \* VAR Int, PbftService.mommie:132
+  log,                    \* GHOST VAR MAP<Int, SEQ<Request>>, PbftService.mommie:134
+  executed,               \* GHOST VAR SEQ<(Int, Request, Result)>, PbftService.mommie:136
   history,                \* the EXTERN calls of each Replica, in order
   answered_,              \* what EXTERNs have returned to each Replica, forgotten or not
   fired_Enqueue,          \* the instances of Enqueue that have fired
@@ -127,8 +127,10 @@ Slice(S, m2, n2) == SubSeq(S, IF m2 < 0 THEN 1 ELSE m2 + 1, IF n2 > Len(S) THEN 
 
 primary(v) == OrderR[Remainder(v, Cardinality(R)) + 1]  \* PbftService.mommie:62
 
+requests(batch) == {batch[i + 1] : i \in 0..Len(batch) - 1}  \* PbftService.mommie:63
+
 \* For each slot after `low`, the highest view in any report.
-highest(reports, low) ==  \* PbftService.mommie:64
+highest(reports, low) ==  \* PbftService.mommie:65
   [n \in UNION {{k \in DOMAIN m : k > low} : m \in reports} |->
      Max({Get(m, n, -1) : m \in reports})]
 
@@ -346,7 +348,7 @@ Init ==
   /\ suspected = [self \in R \ byz |-> -1]
   /\ backoff = [self \in R \ byz |-> 1]
   /\ queue = [self \in R \ byz |-> <<>>]
-  /\ queued = [self \in R \ byz |-> <<>>]
+  /\ queued = [self \in R \ byz |-> [c \in C |-> 0]]
   /\ forwarded = [self \in R \ byz |-> <<>>]
   /\ applied = [self \in R \ byz |-> 0]
   /\ last = [self \in R \ byz |-> [c \in C |-> 0]]
@@ -381,7 +383,7 @@ Init ==
 ------------------------------------------------------------------------------
 \* NODE Client
 
-Submit(self) ==  \* PbftService.mommie:75
+Submit(self) ==  \* PbftService.mommie:76
   /\ self \notin byz
   /\ calls_submit[self] < AtMost_submit
   /\ open[self] = <<>>
@@ -408,7 +410,7 @@ Submit(self) ==  \* PbftService.mommie:75
                       publishedCheckpoint, publishedStable, publishedSuspect, publishedViewChange,
                       publishedNewView>>
 
-Accept(self) ==  \* PbftService.mommie:84
+Accept(self) ==  \* PbftService.mommie:85
   /\ self \notin byz
   /\ IsPositive(f + 1) = TRUE
   /\ \E r \in UNION {SentReply(self, by) : by \in Decisive(R, f + 1)} :
@@ -434,16 +436,14 @@ Accept(self) ==  \* PbftService.mommie:84
 ------------------------------------------------------------------------------
 \* NODE Replica
 
-report(self) == [n \in DOMAIN prepared[self] |-> prepared[self][n].v]  \* PbftService.mommie:137
+report(self) == [n \in DOMAIN prepared[self] |-> prepared[self][n].v]  \* PbftService.mommie:138
 
 \* A request that was executed may be retired by now. It needs no evidence, since it will be skipped.
-isValid(self, batch) ==  \* PbftService.mommie:140
+isValid(self, batch) ==  \* PbftService.mommie:141
   /\ Len(batch) >= 1
   /\ Len(batch) <= batchSize
-  /\ \A i \in 0..Len(batch) - 1 :
-       \/ batch[i + 1].stamp <= last[self][batch[i + 1].client]
-       \/ /\ batch[i + 1].client = batch[i + 1].client
-          /\ LET q == batch[i + 1] IN q \in SeenRequestAudited(self, batch[i + 1].client, {self})
+  /\ \A q \in requests(batch) :
+       q.stamp <= last[self][q.client] \/ q \in SeenRequestAudited(self, q.client, {self})
 
 \* Whether every certificate that w reports is proved or cannot matter.
 isProved(self, w) ==  \* PbftService.mommie:147
@@ -476,7 +476,7 @@ Enqueue(self) ==  \* PbftService.mommie:196
               /\ q.stamp > last[self][c]
               /\ primary(v) = self
               /\ q.stamp <= last[self][c] + 1
-              /\ q.stamp > Get(queued[self], c, 0)
+              /\ q.stamp > queued[self][c]
               /\ fired_Enqueue' = [fired_Enqueue EXCEPT ![self] = @ \cup {<<c, q, v>>}]
               /\ queue' = [queue EXCEPT ![self] = Append(@, q)]
               /\ queued' = [queued EXCEPT ![self] = (c :> q.stamp) @@ @]
@@ -1007,7 +1007,7 @@ Leave(self) ==  \* PbftService.mommie:366
               /\ voted' = [voted EXCEPT ![self] = stable[self]]
               /\ backoff' = [backoff EXCEPT ![self] = Min({2 * @, maxBackoff})]
               /\ queue' = [queue EXCEPT ![self] = <<>>]
-              /\ queued' = [queued EXCEPT ![self] = <<>>]
+              /\ queued' = [queued EXCEPT ![self] = [c \in C |-> 0]]
               /\ forwarded' = [forwarded EXCEPT ![self] = <<>>]
               /\ publishedViewChange' = publishedViewChange
                                         \cup {[by |-> self,

@@ -14,33 +14,33 @@ using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Generated.Pbft;
 
-/// <summary>NODE Client as its bodies see it; implemented by the host's node (PbftService.mommie:67).</summary>
+/// <summary>NODE Client as its bodies see it; implemented by the host's node (PbftService.mommie:68).</summary>
 internal interface IClient : INode, IPbftServiceScope
 {
-    /// <summary>VAR Int answered (PbftService.mommie:68).</summary>
+    /// <summary>VAR Int answered (PbftService.mommie:69).</summary>
     long Answered { get; set; }
 
-    /// <summary>VAR OPTION&lt;Op&gt; open (PbftService.mommie:69).</summary>
+    /// <summary>VAR OPTION&lt;Op&gt; open (PbftService.mommie:70).</summary>
     Option<Op> Open { get; set; }
 
-    /// <summary>OUTPUT done (PbftService.mommie:73).</summary>
+    /// <summary>OUTPUT done (PbftService.mommie:74).</summary>
     void EmitDone(Op op, Result res);
 }
 
 /// <summary>The variables of one NODE Client at one moment.</summary>
 internal sealed record ClientState
 {
-    /// <summary>VAR Int answered (PbftService.mommie:68).</summary>
+    /// <summary>VAR Int answered (PbftService.mommie:69).</summary>
     public required long Answered { get; init; }
 
-    /// <summary>VAR OPTION&lt;Op&gt; open (PbftService.mommie:69).</summary>
+    /// <summary>VAR OPTION&lt;Op&gt; open (PbftService.mommie:70).</summary>
     public required Option<Op> Open { get; init; }
 
     /// <summary>The variables of a node as they are now.</summary>
     internal static ClientState Of(IClient node) => new() { Answered = node.Answered, Open = node.Open };
 }
 
-/// <summary>NODE Client as it runs (PbftService.mommie:67).</summary>
+/// <summary>NODE Client as it runs (PbftService.mommie:68).</summary>
 internal sealed class ClientCore : NodeCore, IClient
 {
     /// <summary>Makes a node that has not started.</summary>
@@ -64,8 +64,8 @@ internal sealed class ClientCore : NodeCore, IClient
         ReplyByRecord = ReplyStatements.GroupBy(whole => whole);
         AnsweredBound =
             new(this, each => checked(this.Answered), (own, now) => own > now, true, AnsweredChanges);
-        SubmitTransition = new(this, "Submit", 75);
-        AcceptTransition = new(this, "Accept", 84);
+        SubmitTransition = new(this, "Submit", 76);
+        AcceptTransition = new(this, "Accept", 85);
         SubmitCalls.Opened = OnSubmitCalls;
         ReplyByRecord.Opened = OnReplyByRecord;
         var state = base.DeclareState();
@@ -188,9 +188,9 @@ internal sealed class ClientCore : NodeCore, IClient
     {
         checked
         {
-            this.At(68); // PbftService.mommie:68
-            Answered = 0L;
             this.At(69); // PbftService.mommie:69
+            Answered = 0L;
+            this.At(70); // PbftService.mommie:70
             Open = Option<Op>.Nil;
         }
     }
@@ -217,18 +217,18 @@ internal sealed class ClientCore : NodeCore, IClient
 
     private void OnSubmitCalls(PendingCall call)
     {
-        // Submit (PbftService.mommie:75)
+        // Submit (PbftService.mommie:76)
         Consider(new ClientSubmitMatch(this, call), call);
     }
 
     private void OnReplyByRecord(Group<Reply, Reply> agreed)
     {
-        // Accept (PbftService.mommie:84)
+        // Accept (PbftService.mommie:85)
         Consider(new ClientAcceptMatch(this, agreed), agreed);
     }
 }
 
-/// <summary>TRANSITION Submit of NODE Client (PbftService.mommie:75).</summary>
+/// <summary>TRANSITION Submit of NODE Client (PbftService.mommie:76).</summary>
 internal sealed class ClientSubmitMatch(ClientCore node, PendingCall call)
     : Match<(PendingCall, Op)>(node.SubmitTransition)
 {
@@ -269,9 +269,9 @@ internal sealed class ClientSubmitMatch(ClientCore node, PendingCall call)
         checked
         {
             call.Take();
-            node.At(79); // PbftService.mommie:79
+            node.At(80); // PbftService.mommie:80
             node.Open = Option.Some<Op>(op);
-            node.At(81); // PbftService.mommie:81
+            node.At(82); // PbftService.mommie:82
             node.RequestStatements.Publish(
                 node.Constants.R,
                 Auditors.Of(node.Constants.R),
@@ -282,7 +282,7 @@ internal sealed class ClientSubmitMatch(ClientCore node, PendingCall call)
     }
 }
 
-/// <summary>TRANSITION Accept of NODE Client (PbftService.mommie:84).</summary>
+/// <summary>TRANSITION Accept of NODE Client (PbftService.mommie:85).</summary>
 internal sealed class ClientAcceptMatch(ClientCore node, Group<Reply, Reply> given1)
     : Match<Reply>(node.AcceptTransition)
 {
@@ -333,20 +333,20 @@ internal sealed class ClientAcceptMatch(ClientCore node, Group<Reply, Reply> giv
     {
         checked
         {
-            node.At(89); // PbftService.mommie:89
-            node.EmitDone(node.Open.Value, r.Res);
             node.At(90); // PbftService.mommie:90
-            node.Answered = r.Stamp;
+            node.EmitDone(node.Open.Value, r.Res);
             node.At(91); // PbftService.mommie:91
-            node.Open = Option<Op>.Nil;
+            node.Answered = r.Stamp;
             node.At(92); // PbftService.mommie:92
+            node.Open = Option<Op>.Nil;
+            node.At(93); // PbftService.mommie:93
             node.RequestStatements.RetireOf(
                 node.Me,
                 0,
                 said => said.Issuer == node.Me && said.Record.Stamp <= r.Stamp,
                 true
             );
-            node.At(93); // PbftService.mommie:93
+            node.At(94); // PbftService.mommie:94
             node.ReplyStatements.Retire(1, said => said.IsFor(node.Me) && said.Record.Stamp <= r.Stamp, true);
         }
     }

@@ -21,7 +21,7 @@ internal sealed class PbftServiceProgram : NodeProgram
     public override string Name => "PbftService";
 
     /// <inheritdoc/>
-    public override string Hash => "6400a83a14f899df33552cc689f70212cd1e9b9839957a2ea3ca3b66cef0cc79";
+    public override string Hash => "7399123f422928a92832588068ce9d741155526fbf290dfde52b2545f9864228";
 
     /// <inheritdoc/>
     public override IReadOnlyList<string> RecordTypes { get; } =
@@ -181,10 +181,14 @@ internal static class PbftServiceFunctions
     public static Principal Primary(this IPbftServiceScope scope, long v) =>
         scope.Constants.R.ToValueSeq()[Integers.Modulo(v, scope.Constants.R.Size)];
 
+    /// <summary>FUNCTION requests (PbftService.mommie:63).</summary>
+    public static ValueSet<Request> Requests(this IPbftServiceScope scope, ValueSeq<Request> batch) =>
+        (from i in batch.Domain select batch[i]).ToValueSet();
+
     /// <summary>
     /// For each slot after `low`, the highest view in any report.
     /// </summary>
-    /// <remarks>FUNCTION highest (PbftService.mommie:64).</remarks>
+    /// <remarks>FUNCTION highest (PbftService.mommie:65).</remarks>
     public static ValueMap<long, long> Highest(this IPbftServiceScope scope, ValueSet<ValueMap<long, long>> reports, long low) =>
         (from n in (from m in reports from k in m.Domain where k > low select k).ToValueSet()
             select (

@@ -14,197 +14,197 @@ using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Generated.Pbft;
 
-/// <summary>NODE Replica as its bodies see it; implemented by the host's node (PbftService.mommie:97).</summary>
+/// <summary>NODE Replica as its bodies see it; implemented by the host's node (PbftService.mommie:98).</summary>
 internal interface IReplica : INode, IPbftServiceScope
 {
-    /// <summary>VAR Int view (PbftService.mommie:98).</summary>
+    /// <summary>VAR Int view (PbftService.mommie:99).</summary>
     long View { get; set; }
 
     /// <summary>
     /// Whether this view's NewView has been accepted.
     /// </summary>
-    /// <remarks>VAR Bool active (PbftService.mommie:100).</remarks>
+    /// <remarks>VAR Bool active (PbftService.mommie:101).</remarks>
     bool Active { get; set; }
 
-    /// <summary>VAR MAP&lt;Int, Int&gt; locked (PbftService.mommie:101).</summary>
+    /// <summary>VAR MAP&lt;Int, Int&gt; locked (PbftService.mommie:102).</summary>
     ValueMap<long, long> Locked { get; set; }
 
     /// <summary>
     /// The last slot voted for in this view. Votes are cast in order, so each slot gets at most one.
     /// </summary>
-    /// <remarks>VAR Int voted (PbftService.mommie:103).</remarks>
+    /// <remarks>VAR Int voted (PbftService.mommie:104).</remarks>
     long Voted { get; set; }
 
     /// <summary>
     /// Counts the votes of all views, so that the model checker need not remember which transition cast which.
     /// </summary>
-    /// <remarks>VAR Int votes (PbftService.mommie:105).</remarks>
+    /// <remarks>VAR Int votes (PbftService.mommie:106).</remarks>
     long Votes { get; set; }
 
     /// <summary>
     /// The latest certificate of each slot after the stable checkpoint.
     /// </summary>
-    /// <remarks>VAR MAP&lt;Int, Prepare&gt; prepared (PbftService.mommie:107).</remarks>
+    /// <remarks>VAR MAP&lt;Int, Prepare&gt; prepared (PbftService.mommie:108).</remarks>
     ValueMap<long, Prepare> Prepared { get; set; }
 
     /// <summary>
     /// The highest view suspected.
     /// </summary>
-    /// <remarks>VAR Int suspected (PbftService.mommie:109).</remarks>
+    /// <remarks>VAR Int suspected (PbftService.mommie:110).</remarks>
     long Suspected { get; set; }
 
-    /// <summary>VAR Int backoff (PbftService.mommie:110).</summary>
+    /// <summary>VAR Int backoff (PbftService.mommie:111).</summary>
     long Backoff { get; set; }
 
     /// <summary>
     /// At the primary: the requests to propose, and each client's last stamp queued in this view.
     /// </summary>
-    /// <remarks>VAR SEQ&lt;Request&gt; queue (PbftService.mommie:113).</remarks>
+    /// <remarks>VAR SEQ&lt;Request&gt; queue (PbftService.mommie:114).</remarks>
     ValueSeq<Request> Queue_ { get; set; }
 
-    /// <summary>VAR MAP&lt;Client, Int&gt; queued (PbftService.mommie:114).</summary>
+    /// <summary>VAR MAP&lt;Client, Int&gt; queued (PbftService.mommie:115).</summary>
     ValueMap<Principal, long> Queued { get; set; }
 
     /// <summary>
     /// At a backup: each client's last stamp forwarded in this view.
     /// </summary>
-    /// <remarks>VAR MAP&lt;Client, Int&gt; forwarded (PbftService.mommie:116).</remarks>
+    /// <remarks>VAR MAP&lt;Client, Int&gt; forwarded (PbftService.mommie:117).</remarks>
     ValueMap<Principal, long> Forwarded { get; set; }
 
     /// <summary>
     /// The last slot executed.
     /// </summary>
-    /// <remarks>VAR Int applied (PbftService.mommie:119).</remarks>
+    /// <remarks>VAR Int applied (PbftService.mommie:120).</remarks>
     long Applied { get; set; }
 
     /// <summary>
     /// The client table: each client's last executed stamp, and its result.
     /// </summary>
-    /// <remarks>VAR MAP&lt;Client, Int&gt; last (PbftService.mommie:121).</remarks>
+    /// <remarks>VAR MAP&lt;Client, Int&gt; last (PbftService.mommie:122).</remarks>
     ValueMap<Principal, long> Last { get; set; }
 
-    /// <summary>VAR MAP&lt;Client, Result&gt; answers (PbftService.mommie:122).</summary>
+    /// <summary>VAR MAP&lt;Client, Result&gt; answers (PbftService.mommie:123).</summary>
     ValueMap<Principal, Result> Answers { get; set; }
 
     /// <summary>
     /// Requests since the last periodic checkpoint.
     /// </summary>
-    /// <remarks>VAR Int unsaved (PbftService.mommie:124).</remarks>
+    /// <remarks>VAR Int unsaved (PbftService.mommie:125).</remarks>
     long Unsaved { get; set; }
 
     /// <summary>
     /// The last checkpoint that this replica and a quorum have reached.
     /// </summary>
-    /// <remarks>VAR Int stable (PbftService.mommie:127).</remarks>
+    /// <remarks>VAR Int stable (PbftService.mommie:128).</remarks>
     long Stable { get; set; }
 
     /// <summary>
     /// The slots up to here are discarded. It exceeds `stable` only at a lagging replica.
     /// </summary>
-    /// <remarks>VAR Int floor (PbftService.mommie:129).</remarks>
+    /// <remarks>VAR Int floor (PbftService.mommie:130).</remarks>
     long Floor { get; set; }
 
     /// <summary>
     /// A checkpoint that is known to be stable at an honest replica.
     /// </summary>
-    /// <remarks>VAR Int horizon (PbftService.mommie:131).</remarks>
+    /// <remarks>VAR Int horizon (PbftService.mommie:132).</remarks>
     long Horizon { get; set; }
 }
 
 /// <summary>The variables of one NODE Replica at one moment.</summary>
 internal sealed record ReplicaState
 {
-    /// <summary>VAR Int view (PbftService.mommie:98).</summary>
+    /// <summary>VAR Int view (PbftService.mommie:99).</summary>
     public required long View { get; init; }
 
     /// <summary>
     /// Whether this view's NewView has been accepted.
     /// </summary>
-    /// <remarks>VAR Bool active (PbftService.mommie:100).</remarks>
+    /// <remarks>VAR Bool active (PbftService.mommie:101).</remarks>
     public required bool Active { get; init; }
 
-    /// <summary>VAR MAP&lt;Int, Int&gt; locked (PbftService.mommie:101).</summary>
+    /// <summary>VAR MAP&lt;Int, Int&gt; locked (PbftService.mommie:102).</summary>
     public required ValueMap<long, long> Locked { get; init; }
 
     /// <summary>
     /// The last slot voted for in this view. Votes are cast in order, so each slot gets at most one.
     /// </summary>
-    /// <remarks>VAR Int voted (PbftService.mommie:103).</remarks>
+    /// <remarks>VAR Int voted (PbftService.mommie:104).</remarks>
     public required long Voted { get; init; }
 
     /// <summary>
     /// Counts the votes of all views, so that the model checker need not remember which transition cast which.
     /// </summary>
-    /// <remarks>VAR Int votes (PbftService.mommie:105).</remarks>
+    /// <remarks>VAR Int votes (PbftService.mommie:106).</remarks>
     public required long Votes { get; init; }
 
     /// <summary>
     /// The latest certificate of each slot after the stable checkpoint.
     /// </summary>
-    /// <remarks>VAR MAP&lt;Int, Prepare&gt; prepared (PbftService.mommie:107).</remarks>
+    /// <remarks>VAR MAP&lt;Int, Prepare&gt; prepared (PbftService.mommie:108).</remarks>
     public required ValueMap<long, Prepare> Prepared { get; init; }
 
     /// <summary>
     /// The highest view suspected.
     /// </summary>
-    /// <remarks>VAR Int suspected (PbftService.mommie:109).</remarks>
+    /// <remarks>VAR Int suspected (PbftService.mommie:110).</remarks>
     public required long Suspected { get; init; }
 
-    /// <summary>VAR Int backoff (PbftService.mommie:110).</summary>
+    /// <summary>VAR Int backoff (PbftService.mommie:111).</summary>
     public required long Backoff { get; init; }
 
     /// <summary>
     /// At the primary: the requests to propose, and each client's last stamp queued in this view.
     /// </summary>
-    /// <remarks>VAR SEQ&lt;Request&gt; queue (PbftService.mommie:113).</remarks>
+    /// <remarks>VAR SEQ&lt;Request&gt; queue (PbftService.mommie:114).</remarks>
     public required ValueSeq<Request> Queue_ { get; init; }
 
-    /// <summary>VAR MAP&lt;Client, Int&gt; queued (PbftService.mommie:114).</summary>
+    /// <summary>VAR MAP&lt;Client, Int&gt; queued (PbftService.mommie:115).</summary>
     public required ValueMap<Principal, long> Queued { get; init; }
 
     /// <summary>
     /// At a backup: each client's last stamp forwarded in this view.
     /// </summary>
-    /// <remarks>VAR MAP&lt;Client, Int&gt; forwarded (PbftService.mommie:116).</remarks>
+    /// <remarks>VAR MAP&lt;Client, Int&gt; forwarded (PbftService.mommie:117).</remarks>
     public required ValueMap<Principal, long> Forwarded { get; init; }
 
     /// <summary>
     /// The last slot executed.
     /// </summary>
-    /// <remarks>VAR Int applied (PbftService.mommie:119).</remarks>
+    /// <remarks>VAR Int applied (PbftService.mommie:120).</remarks>
     public required long Applied { get; init; }
 
     /// <summary>
     /// The client table: each client's last executed stamp, and its result.
     /// </summary>
-    /// <remarks>VAR MAP&lt;Client, Int&gt; last (PbftService.mommie:121).</remarks>
+    /// <remarks>VAR MAP&lt;Client, Int&gt; last (PbftService.mommie:122).</remarks>
     public required ValueMap<Principal, long> Last { get; init; }
 
-    /// <summary>VAR MAP&lt;Client, Result&gt; answers (PbftService.mommie:122).</summary>
+    /// <summary>VAR MAP&lt;Client, Result&gt; answers (PbftService.mommie:123).</summary>
     public required ValueMap<Principal, Result> Answers { get; init; }
 
     /// <summary>
     /// Requests since the last periodic checkpoint.
     /// </summary>
-    /// <remarks>VAR Int unsaved (PbftService.mommie:124).</remarks>
+    /// <remarks>VAR Int unsaved (PbftService.mommie:125).</remarks>
     public required long Unsaved { get; init; }
 
     /// <summary>
     /// The last checkpoint that this replica and a quorum have reached.
     /// </summary>
-    /// <remarks>VAR Int stable (PbftService.mommie:127).</remarks>
+    /// <remarks>VAR Int stable (PbftService.mommie:128).</remarks>
     public required long Stable { get; init; }
 
     /// <summary>
     /// The slots up to here are discarded. It exceeds `stable` only at a lagging replica.
     /// </summary>
-    /// <remarks>VAR Int floor (PbftService.mommie:129).</remarks>
+    /// <remarks>VAR Int floor (PbftService.mommie:130).</remarks>
     public required long Floor { get; init; }
 
     /// <summary>
     /// A checkpoint that is known to be stable at an honest replica.
     /// </summary>
-    /// <remarks>VAR Int horizon (PbftService.mommie:131).</remarks>
+    /// <remarks>VAR Int horizon (PbftService.mommie:132).</remarks>
     public required long Horizon { get; init; }
 
     /// <summary>The variables of a node as they are now.</summary>
@@ -215,26 +215,26 @@ internal sealed record ReplicaState
 /// <summary>The FUNCTIONs of NODE Replica.</summary>
 internal static class ReplicaFunctions
 {
-    /// <summary>FUNCTION report (PbftService.mommie:137).</summary>
+    /// <summary>FUNCTION report (PbftService.mommie:138).</summary>
     public static ValueMap<long, long> Report(this IReplica scope) =>
         (from n in scope.Prepared.Domain select (n, scope.Prepared[n].V)).ToValueMap();
 
     /// <summary>
     /// A request that was executed may be retired by now. It needs no evidence, since it will be skipped.
     /// </summary>
-    /// <remarks>FUNCTION isValid (PbftService.mommie:140).</remarks>
+    /// <remarks>FUNCTION isValid (PbftService.mommie:141).</remarks>
     public static bool IsValid(this IReplica scope, ValueSeq<Request> batch) =>
         batch.Size >= 1L
             && batch.Size <= scope.Constants.BatchSize
-            && batch.Domain.All(
-                i =>
-                    batch[i].Stamp <= scope.Last[batch[i].Client]
-                        || scope.Knowledge.Known<Request>(
+            && PbftServiceFunctions.Requests(scope, batch).All(
+                q =>
+                    q.Stamp <= scope.Last[q.Client]
+                        || scope.Knowledge.With<Request, Request>(-1, whole => whole, q).Known<Request>(
                             said =>
                                 said.IsVisibleTo(scope.Me)
                                     && said.Auditors.ContainsAll(ValueSet.Of<Principal>(scope.Me))
-                                    && said.Issuer == batch[i].Client
-                                    && said.Record == batch[i]
+                                    && said.Issuer == q.Client
+                                    && said.Record == q
                         ).Any()
             );
 
@@ -277,7 +277,7 @@ internal static class ReplicaFunctions
             );
 }
 
-/// <summary>NODE Replica as it runs (PbftService.mommie:97).</summary>
+/// <summary>NODE Replica as it runs (PbftService.mommie:98).</summary>
 internal sealed class ReplicaCore : NodeCore, IReplica
 {
     /// <summary>Makes a node that has not started.</summary>
@@ -340,21 +340,14 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         LastBound = new(this, () => this.Last, (own, now) => own > now, true, LastChanges);
         ValueBound =
             new(this, each => checked(this.Last[each] + 1L), (own, now) => own <= now, false, LastChanges);
-        ValueBound_ =
-            new(
-                this,
-                each => checked(this.Queued.GetValueOrDefault(each, 0L)),
-                (own, now) => own > now,
-                true,
-                QueuedChanges
-            );
+        QueuedBound = new(this, () => this.Queued, (own, now) => own > now, true, QueuedChanges);
         SizeBound =
             new(this, each => checked(this.Queue_.Size), (own, now) => own < now, false, QueueChanges);
         StableBound = new(this, each => checked(this.Stable), (own, now) => own > now, true, StableChanges);
         VotedBound = new(this, each => checked(this.Voted), (own, now) => own > now, true, VotedChanges);
-        ValueBound__ =
+        ValueBound_ =
             new(this, each => checked(this.Voted + 1L), (own, now) => own <= now, false, VotedChanges);
-        ValueBound___ =
+        ValueBound__ =
             new(
                 this,
                 each => checked(this.Stable + this.Constants.Window),
@@ -362,7 +355,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
                 false,
                 StableChanges
             );
-        ValueBound____ =
+        ValueBound___ =
             new(
                 this,
                 each => checked(this.Applied + this.Constants.Pipeline),
@@ -373,7 +366,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         VotedBound_ = new(this, each => checked(this.Voted), (own, now) => own <= now, false, VotedChanges);
         AppliedBound =
             new(this, each => checked(this.Applied), (own, now) => own > now, true, AppliedChanges);
-        ValueBound_____ =
+        ValueBound____ =
             new(this, each => checked(this.Applied + 1L), (own, now) => own <= now, false, AppliedChanges);
         FloorBound = new(this, each => checked(this.Floor), (own, now) => own > now, true, FloorChanges);
         FloorBound_ = new(this, each => checked(this.Floor), (own, now) => own >= now, true, FloorChanges);
@@ -383,9 +376,9 @@ internal sealed class ReplicaCore : NodeCore, IReplica
             new(this, each => checked(this.Stable), (own, now) => own <= now, false, StableChanges);
         FloorBound__ = new(this, each => checked(this.Floor), (own, now) => own < now, false, FloorChanges);
         LastBound_ = new(this, () => this.Last, (own, now) => own <= now, false, LastChanges);
-        ValueBound______ =
+        ValueBound_____ =
             new(this, each => checked(this.Last[each] + 1L), (own, now) => own > now, true, LastChanges);
-        ValueBound_______ =
+        ValueBound______ =
             new(
                 this,
                 each => checked(this.Forwarded.GetValueOrDefault(each, 0L)),
@@ -393,7 +386,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
                 false,
                 ForwardedChanges
             );
-        ValueBound________ =
+        ValueBound_______ =
             new(
                 this,
                 each => checked(this.Forwarded.GetValueOrDefault(each, 0L)),
@@ -927,7 +920,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     internal Thresholds<Principal> ValueBound { get; }
 
-    internal Thresholds<Principal> ValueBound_ { get; }
+    internal Thresholds<Principal> QueuedBound { get; }
 
     internal Thresholds<bool> SizeBound { get; }
 
@@ -935,17 +928,17 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     internal Thresholds<bool> VotedBound { get; }
 
+    internal Thresholds<bool> ValueBound_ { get; }
+
     internal Thresholds<bool> ValueBound__ { get; }
 
     internal Thresholds<bool> ValueBound___ { get; }
-
-    internal Thresholds<bool> ValueBound____ { get; }
 
     internal Thresholds<bool> VotedBound_ { get; }
 
     internal Thresholds<bool> AppliedBound { get; }
 
-    internal Thresholds<bool> ValueBound_____ { get; }
+    internal Thresholds<bool> ValueBound____ { get; }
 
     internal Thresholds<bool> FloorBound { get; }
 
@@ -959,11 +952,11 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     internal Thresholds<Principal> LastBound_ { get; }
 
+    internal Thresholds<Principal> ValueBound_____ { get; }
+
     internal Thresholds<Principal> ValueBound______ { get; }
 
     internal Thresholds<Principal> ValueBound_______ { get; }
-
-    internal Thresholds<Principal> ValueBound________ { get; }
 
     internal Thresholds<bool> SuspectedBound { get; }
 
@@ -1109,41 +1102,41 @@ internal sealed class ReplicaCore : NodeCore, IReplica
     {
         checked
         {
-            this.At(98); // PbftService.mommie:98
+            this.At(99); // PbftService.mommie:99
             View = 0L;
-            this.At(100); // PbftService.mommie:100
-            Active = true;
             this.At(101); // PbftService.mommie:101
+            Active = true;
+            this.At(102); // PbftService.mommie:102
             Locked = ValueMap<long, long>.Empty;
-            this.At(103); // PbftService.mommie:103
+            this.At(104); // PbftService.mommie:104
             Voted = 0L;
-            this.At(105); // PbftService.mommie:105
+            this.At(106); // PbftService.mommie:106
             Votes = 0L;
-            this.At(107); // PbftService.mommie:107
+            this.At(108); // PbftService.mommie:108
             Prepared = ValueMap<long, Prepare>.Empty;
-            this.At(109); // PbftService.mommie:109
-            Suspected = Integers.Subtract(0L, 1L);
             this.At(110); // PbftService.mommie:110
+            Suspected = Integers.Subtract(0L, 1L);
+            this.At(111); // PbftService.mommie:111
             Backoff = 1L;
-            this.At(113); // PbftService.mommie:113
-            Queue_ = ValueSeq<Request>.Empty;
             this.At(114); // PbftService.mommie:114
-            Queued = ValueMap<Principal, long>.Empty;
-            this.At(116); // PbftService.mommie:116
+            Queue_ = ValueSeq<Request>.Empty;
+            this.At(115); // PbftService.mommie:115
+            Queued = (from c in this.Constants.C select (c, 0L)).ToValueMap();
+            this.At(117); // PbftService.mommie:117
             Forwarded = ValueMap<Principal, long>.Empty;
-            this.At(119); // PbftService.mommie:119
+            this.At(120); // PbftService.mommie:120
             Applied = 0L;
-            this.At(121); // PbftService.mommie:121
-            Last = (from c in this.Constants.C select (c, 0L)).ToValueMap();
             this.At(122); // PbftService.mommie:122
+            Last = (from c in this.Constants.C select (c, 0L)).ToValueMap();
+            this.At(123); // PbftService.mommie:123
             Answers = ValueMap<Principal, Result>.Empty;
-            this.At(124); // PbftService.mommie:124
+            this.At(125); // PbftService.mommie:125
             Unsaved = 0L;
-            this.At(127); // PbftService.mommie:127
+            this.At(128); // PbftService.mommie:128
             Stable = 0L;
-            this.At(129); // PbftService.mommie:129
+            this.At(130); // PbftService.mommie:130
             Floor = 0L;
-            this.At(131); // PbftService.mommie:131
+            this.At(132); // PbftService.mommie:132
             Horizon = 0L;
         }
     }
@@ -1324,9 +1317,9 @@ internal sealed class ReplicaEnqueueMatch(ReplicaCore node, Held<Request> given1
                 return;
             }
 
-            if (q.Stamp <= node.Queued.GetValueOrDefault(c, 0L))
+            if (q.Stamp <= node.Queued[c])
             {
-                node.ValueBound_.Add(this, c, q.Stamp);
+                node.QueuedBound.Add(this, c, q.Stamp);
                 return;
             }
 
@@ -1462,13 +1455,16 @@ internal sealed class ReplicaProposeMatch(ReplicaCore node)
                 Auditors.Of(node.Constants.R),
                 new Prepare(node.View, node.Voted, batch),
                 [
-                    .. (from i in batch.Domain
-                        from cited in node.RequestStatements.Cited(
+                    .. (from q in PbftServiceFunctions.Requests(node, batch)
+                        from cited in node.RequestStatements.CitedWith<Request>(
+                            -1,
+                            whole => whole,
+                            q,
                             said =>
                                 said.IsVisibleTo(node.Me)
                                     && said.Auditors.ContainsAll(node.Constants.R)
-                                    && said.Issuer == batch[i].Client
-                                    && said.Record == batch[i]
+                                    && said.Issuer == q.Client
+                                    && said.Record == q
                         )
                         select cited)
                 ]
@@ -1547,19 +1543,19 @@ internal sealed class ReplicaAcceptProposalMatch(ReplicaCore node, Held<Prepare>
 
             if (p.N > node.Voted + 1L)
             {
-                node.ValueBound__.Add(this, true, p.N);
+                node.ValueBound_.Add(this, true, p.N);
                 return;
             }
 
             if (p.N > node.Stable + node.Constants.Window)
             {
-                node.ValueBound___.Add(this, true, p.N);
+                node.ValueBound__.Add(this, true, p.N);
                 return;
             }
 
             if (p.N > node.Applied + node.Constants.Pipeline)
             {
-                node.ValueBound____.Add(this, true, p.N);
+                node.ValueBound___.Add(this, true, p.N);
                 return;
             }
 
@@ -1679,13 +1675,13 @@ internal sealed class ReplicaSecondMatch(ReplicaCore node, Group<Prepare, Prepar
 
             if (p.N > node.Voted + 1L)
             {
-                node.ValueBound__.Add(this, true, p.N);
+                node.ValueBound_.Add(this, true, p.N);
                 return;
             }
 
             if (p.N > node.Stable + node.Constants.Window)
             {
-                node.ValueBound___.Add(this, true, p.N);
+                node.ValueBound__.Add(this, true, p.N);
                 return;
             }
 
@@ -1840,7 +1836,7 @@ internal sealed class ReplicaExecuteMatch(ReplicaCore node, Group<Commit, Commit
 
             if (k.N > node.Applied + 1L)
             {
-                node.ValueBound_____.Add(this, true, k.N);
+                node.ValueBound____.Add(this, true, k.N);
                 return;
             }
 
@@ -2355,7 +2351,7 @@ internal sealed class ReplicaForwardRequestMatch(ReplicaCore node, Held<Request>
 
             if (q.Stamp <= node.Forwarded.GetValueOrDefault(c, 0L))
             {
-                node.ValueBound________.Add(this, c, q.Stamp);
+                node.ValueBound_______.Add(this, c, q.Stamp);
                 return;
             }
 
@@ -2378,8 +2374,8 @@ internal sealed class ReplicaForwardRequestMatch(ReplicaCore node, Held<Request>
             }
 
             node.LastBound_.Add(this, c, q.Stamp);
+            node.ValueBound_____.Add(this, c, q.Stamp);
             node.ValueBound______.Add(this, c, q.Stamp);
-            node.ValueBound_______.Add(this, c, q.Stamp);
             WaitFor(node.ViewChanges);
         }
     }
@@ -2509,7 +2505,7 @@ internal sealed class ReplicaRequestTimeoutMatch(ReplicaCore node, Held<Request>
             }
 
             node.LastBound_.Add(this, c, q.Stamp);
-            node.ValueBound______.Add(this, c, q.Stamp);
+            node.ValueBound_____.Add(this, c, q.Stamp);
             WaitFor(node.ViewChanges, node.ActiveChanges, node.SuspectedChanges);
         }
     }
@@ -2820,7 +2816,7 @@ internal sealed class ReplicaLeaveMatch(ReplicaCore node, Group<Suspect, Suspect
             node.At(375); // PbftService.mommie:375
             node.Queue_ = ValueSeq<Request>.Empty;
             node.At(376); // PbftService.mommie:376
-            node.Queued = ValueMap<Principal, long>.Empty;
+            node.Queued = (from c in node.Constants.C select (c, 0L)).ToValueMap();
             node.At(377); // PbftService.mommie:377
             node.Forwarded = ValueMap<Principal, long>.Empty;
             node.At(378); // PbftService.mommie:378
@@ -2831,13 +2827,16 @@ internal sealed class ReplicaLeaveMatch(ReplicaCore node, Group<Suspect, Suspect
                 Auditors.Of(node.Constants.R),
                 new ViewChange(node.View, node.Stable, ReplicaFunctions.Report(node)),
                 [
-                    .. (from n in node.Prepared.Domain
-                        from cited in node.PrepareStatements.Cited(
+                    .. (from p in (from n in node.Prepared.Domain select node.Prepared[n]).ToValueSet()
+                        from cited in node.PrepareStatements.CitedWith<Prepare>(
+                            -1,
+                            whole => whole,
+                            p,
                             said =>
                                 said.IsVisibleTo(node.Me)
                                     && said.Auditors.ContainsAll(node.Constants.R)
                                     && node.Constants.R.Contains(said.Issuer)
-                                    && said.Record == node.Prepared[n]
+                                    && said.Record == p
                         )
                         select cited)
                 ]
@@ -3183,13 +3182,13 @@ internal sealed class ReplicaReprepareMatch(ReplicaCore node, Group<Prepare, Pre
 
             if (p.N > node.Voted + 1L)
             {
-                node.ValueBound__.Add(this, true, p.N);
+                node.ValueBound_.Add(this, true, p.N);
                 return;
             }
 
             if (p.N > node.Stable + node.Constants.Window)
             {
-                node.ValueBound___.Add(this, true, p.N);
+                node.ValueBound__.Add(this, true, p.N);
                 return;
             }
 

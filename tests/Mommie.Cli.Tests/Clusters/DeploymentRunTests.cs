@@ -30,7 +30,7 @@ public sealed partial class DeploymentRunTests
         var source = Path.Combine(Path.GetDirectoryName(file)!, program + ".mommie");
         string[] load = File.Exists(Path.ChangeExtension(source, ".calls")) ? [] : ["--requests", "60"];
         // Signatures take long on a busy machine, and a view change is no part of this.
-        string[] patience = deployment.StartsWith("Pbft/", StringComparison.Ordinal)
+        string[] patience = program.StartsWith("Pbft", StringComparison.Ordinal)
             ? ["--timeout", "requestTimeout=20s,newViewTimeout=40s"]
             : [];
         using var scratch = new Scratch();

@@ -1,0 +1,62 @@
+------------------------- MODULE MCPbftService_stall -------------------------
+\* MODEL stall of PbftService.mommie:574
+\* A view change to a Byzantine primary, with execution, checkpoints and state transfer.
+EXTENDS PbftService
+
+CONSTANTS
+  c1,
+  r1,
+  r2,
+  r3,
+  r4,
+  a,
+  b
+
+MC_C == {c1}
+
+MC_R == {r1, r2, r3, r4}
+
+MC_f == 1
+
+MC_batchSize == 1
+
+MC_pipeline == 1
+
+MC_period == 2
+
+MC_window == 2
+
+MC_maxBackoff == 1
+
+MC_Op == {a, b}
+
+MC_AtMost_submit == 1
+
+MC_Interpretations == {"free"}
+
+\* INT
+MC_Ints == 0..1
+
+MC_OrderR == <<r1, r2, r3, r4>>
+
+\* FAULTY
+MC_Placements == {{r2, c1} \cap (R \cup C)}
+
+\* LIES Request
+MC_MayLieRequest(lie) == lie.stamp = 1
+
+MC_MayLieCheckpoint(lie2) == TRUE
+
+\* LIES NewView
+MC_MayLieNewView(lie3) == lie3.locked = <<>> \/ lie3.locked = (1 :> 0)
+
+\* BOUND
+Bound ==
+  \A self \in R \ byz :
+    /\ forwarded[self] = <<>>
+    /\ suspected[self] < 1
+    /\ voted[self] <= 1
+    /\ horizon[self] = stable[self]
+    /\ view[self] < 1 \/ voted[self] = stable[self]
+
+==============================================================================
