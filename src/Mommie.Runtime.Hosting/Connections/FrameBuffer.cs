@@ -35,6 +35,15 @@ internal enum FrameKind : byte
 
     /// <summary>How much of the sender's history is durable. Protocol 2 only.</summary>
     Watermark = 10,
+
+    /// <summary>The pages of a value that the next statements name by its Merkle root.</summary>
+    Value = 11,
+
+    /// <summary>A Merkle root, and the ids of chunks below it that the sender lacks.</summary>
+    ChunkRequest = 12,
+
+    /// <summary>The chunk that was requested first among those still open, or nothing if the sender lacks it.</summary>
+    Chunk = 13,
 }
 
 /// <summary>
@@ -106,7 +115,10 @@ internal sealed class FrameBuffer : IBufferWriter<byte>
 
     /// <summary>Whether a frame carries statements.</summary>
     public static bool IsMessage(FrameKind kind) =>
-        kind is not (FrameKind.Acknowledgement or FrameKind.Alive or FrameKind.Watermark);
+        kind is not (FrameKind.Acknowledgement or FrameKind.Alive or FrameKind.Watermark) && !IsAboutChunks(kind);
+
+    public static bool IsAboutChunks(FrameKind kind) =>
+        kind is FrameKind.Value or FrameKind.ChunkRequest or FrameKind.Chunk;
 
     /// <summary>How many of the frames that wait carry statements.</summary>
     public int CountMessages()

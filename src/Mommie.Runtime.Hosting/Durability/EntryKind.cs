@@ -50,4 +50,10 @@ internal enum EntryKind : byte
 
     /// <summary>The core was saved here, which rebuilds its matches. Replay passes this if that snapshot was never installed.</summary>
     Rebuild = 16,
+
+    /// <summary>The pages of a value that later messages name by its Merkle root.</summary>
+    Content = 20,
+
+    /// <summary>Which statements of the next message were not taken in, for lack of content.</summary>
+    Deferred = 21,
 }

@@ -47,6 +47,12 @@ public sealed record HostLimits
     /// </summary>
     public long IssuerBytes { get; init; } = 64L << 20;
 
+    /// <summary>
+    /// The quota for the content of chunked values in one principal's unretired statements, each chunk counted once. A principal
+    /// without an address gets <see cref="IssuerBytes"/> instead.
+    /// </summary>
+    public long ChunkBytes { get; init; } = 4L << 30;
+
     /// <summary>How many bytes wait in one connection before statements for it stay in their queue.</summary>
     public int ConnectionBytes { get; init; } = 1 << 20;
 

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Hosting.Delivery;
 using Mommie.Runtime.Hosting.Delivery.Stages;
@@ -18,6 +19,7 @@ namespace Mommie.Runtime.Hosting.Nodes;
 /// <param name="durable">The core where it remembers; null where it does not.</param>
 /// <param name="courier">What brings answers to others.</param>
 /// <param name="counters">What is counted.</param>
+/// <param name="chunks">Defers statements whose content is missing; null if the deployment chunks nothing.</param>
 internal sealed class Inbox(
     NodeSetup setup,
     ILoop loop,
@@ -25,7 +27,8 @@ internal sealed class Inbox(
     INodeCore core,
     DurableCore? durable,
     Courier courier,
-    HostCounters counters
+    HostCounters counters,
+    ChunkHost? chunks
 )
 {
     private readonly LogLimiter refusals = new();
@@ -34,6 +37,12 @@ internal sealed class Inbox(
     // Each statement that the last message was about, what became of it, and why it was refused.
     private readonly List<(WireStatement Statement, Intake Intake, Refusal? Refusal)> answers = [];
     private readonly Unattested unattested = new(setup.Limits);
+    private DelayedReceipts? delayed;
+
+    // Which statements of the last message lack their content; null if it had no Merkle root.
+    private Admission? admission;
+
+    private DelayedReceipts Receipts => delayed ??= new(loop, Receipt);
 
     /// <summary>Takes a message; each statement that it is about is acknowledged or refused by itself.</summary>
     /// <param name="link">From whom.</param>
@@ -46,7 +55,7 @@ internal sealed class Inbox(
         var rest = Open(link.Peer, channel, content);
         for (var i = 0; i < count; i++)
         {
-            Receipt(link, i < answers.Count ? answers[i].Refusal : rest);
+            Receipts.Add(link, i < answers.Count ? answers[i].Refusal : rest, admission?.Waiting);
         }
 
         loop.Ready(node);
@@ -74,10 +83,24 @@ internal sealed class Inbox(
 
         for (; frame is null && count > 0; count--)
         {
-            Receipt(link, Refusal.NotWhole);
+            Receipts.Add(link, Refusal.NotWhole, waiting: null);
         }
 
         return null;
+    }
+
+    /// <summary>Takes the messages whose content has become ready.</summary>
+    public void Resume()
+    {
+        while (chunks?.TakeReady() is { } message)
+        {
+            Open(message.Peer, message.Channel, message.Bytes);
+            Receipts.Close(message, answers.ConvertAll(answer => answer.Refusal));
+        }
+
+        admission = null;
+        opened.Clear();
+        answers.Clear();
     }
 
     /// <summary>Says what the node has to attest, and takes what has waited for others to attest it.</summary>
@@ -113,9 +136,10 @@ internal sealed class Inbox(
     {
         opened.Clear();
         setup.Notary.Recall(content, channel, opened);
-        foreach (var item in opened)
+        admission = chunks?.Recall(opened);
+        for (var i = 0; i < opened.Count; i++)
         {
-            Keep(item.Statement, Deliver(item));
+            Keep(opened[i].Statement, Deliver(i));
         }
     }
 
@@ -167,13 +191,15 @@ internal sealed class Inbox(
         {
             opened.Clear();
             answers.Clear();
+            admission = null;
             var attested = setup.Notary.Attestations?.Owed;
             var refusal = setup.Notary.Open(content, channel, opened);
+            admission = refusal is null ? chunks?.Admit(peer, channel, content, opened) : null;
             var isNoted = setup.Notary.Attestations?.Owed > attested;
             if (isNoted)
             {
                 // Whoever said it counts on being attested, also where this node has no other use for it.
-                durable?.Took(channel, content);
+                Log(channel, content);
             }
 
             if (refusal is { } reason)
@@ -208,16 +234,17 @@ internal sealed class Inbox(
     private void Deliver(Peer peer, Principal? channel, ReadOnlySpan<byte> content, bool isNoted)
     {
         Refusal? refusal = null;
-        foreach (var item in opened)
+        for (var i = 0; i < opened.Count; i++)
         {
-            var intake = Deliver(item);
+            var (item, intake) = (opened[i], Deliver(i));
             if (!isNoted && (intake == Intake.Held || (intake == Intake.Known && item.HasNewEvidence)))
             {
                 isNoted = true;
-                durable?.Took(channel, content);
+                Log(channel, content);
             }
 
-            refusal = Judge(peer, item.Statement, intake) ?? refusal;
+            Keep(item.Statement, intake);
+            refusal = (IsDeferred(i) ? Refusal.NoRoom : Judge(peer, item.Statement, intake)) ?? refusal;
             if (!item.Cited)
             {
                 answers.Add((item.Statement, intake, refusal));
@@ -226,11 +253,35 @@ internal sealed class Inbox(
         }
     }
 
-    // Attestations are for the notary alone.
-    private Intake Deliver(OpenedStatement item) =>
-        item.Statement.RecordType >= setup.Program.RecordTypes.Count
-            ? Intake.Known
-            : core.Deliver(item.Statement, item.Cited);
+    private void Log(Principal? channel, ReadOnlySpan<byte> content)
+    {
+        if (admission is not null)
+        {
+            chunks!.Log(admission);
+        }
+
+        durable?.Took(channel, content);
+    }
+
+    private bool IsDeferred(int index) => admission?.Deferred.Contains(index) == true;
+
+    // Attestations are for the notary alone. The last statement of a message has the issuer that cites the others.
+    private Intake Deliver(int index)
+    {
+        var (statement, isCited) = opened[index];
+        var citer = opened[^1].Statement.Issuer;
+        var intake =
+            IsDeferred(index) ? Intake.NotNeeded
+            : statement.RecordType >= setup.Program.RecordTypes.Count ? Intake.Known
+            : isCited ? core.DeliverCited(statement, citer)
+            : core.Deliver(statement, cited: false);
+        if (admission is not null && intake == Intake.Held)
+        {
+            chunks!.Charge(statement, citer);
+        }
+
+        return intake;
+    }
 
     private void Keep(WireStatement statement, Intake intake)
     {
@@ -252,10 +303,8 @@ internal sealed class Inbox(
         }
     }
 
-    private Refusal? Judge(Peer peer, WireStatement statement, Intake intake)
-    {
-        Keep(statement, intake);
-        return intake switch
+    private Refusal? Judge(Peer peer, WireStatement statement, Intake intake) =>
+        intake switch
         {
             Intake.Malformed => Refuse(
                 peer,
@@ -271,7 +320,6 @@ internal sealed class Inbox(
             ),
             _ => null,
         };
-    }
 
     private Refusal Refuse(Peer peer, Refusal refusal, string reason, long count)
     {

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using Microsoft.Extensions.Logging;
+using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Hosting.Connections.Sharing;
 using Mommie.Runtime.Hosting.Delivery;
@@ -29,6 +30,7 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
     private readonly INetwork network;
     private readonly Courier courier;
     private readonly Inbox inbox;
+    private readonly ChunkHost? chunks;
     private readonly List<NodeCall> outputs = [];
     private readonly TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource connected = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -50,7 +52,7 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
     /// <param name="connect">Makes what links it with others.</param>
     public Node(NodeSetup setup, ILoop loop, Func<HostCounters, ILinkOwner, INetwork> connect)
     {
-        this.setup = setup;
+        this.setup = setup = setup.WithContent();
         this.loop = loop;
         durable = setup.Log is { } log
             ? new(setup, log, this, Written)
@@ -71,7 +73,8 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
         );
         courier = new(setup, loop, this, core, Counters);
         durable?.Courier = courier;
-        inbox = new(setup, loop, this, core, durable, courier, Counters);
+        chunks = setup.Content is null ? null : new(setup, loop, this, core, durable, courier);
+        inbox = new(setup, loop, this, core, durable, courier, Counters, chunks);
         network = connect(Counters, this);
     }
 
@@ -238,6 +241,7 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
     public void Release()
     {
         setup.Socket?.Dispose();
+        chunks?.Dispose();
         setup.Release();
     }
 
@@ -345,6 +349,7 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
         {
             // These are delivered below, before the entries of this turn are written.
             durable?.Told(AwaitsConfirmation ? 0 : outputs.Count);
+            inbox.Resume();
             inbox.Attest();
             core.Advance(loop.Now);
             if (core.Run())
@@ -354,6 +359,7 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
 
             Notify();
             courier.Send();
+            chunks?.Send();
             Write();
         }
         catch (Exception e)
@@ -371,8 +377,11 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
     }
 
     /// <inheritdoc/>
-    public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing) =>
+    public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing)
+    {
+        chunks?.Publish(statement);
         courier.Publish(statement, citing);
+    }
 
     /// <inheritdoc/>
     public void Emit(NodeCall output)
@@ -434,6 +443,8 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
                 return null;
             case FrameKind.Envelopes or FrameKind.Accepted or FrameKind.Announcement or FrameKind.Question:
                 return Staged(link, kind, content);
+            case var _ when chunks is not null && FrameBuffer.IsAboutChunks(kind):
+                return chunks.Receive(link, kind, content);
             default:
                 return $"a frame of the unknown kind {(byte)kind} came";
         }

@@ -1,6 +1,8 @@
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
+using Mommie.Runtime.Hosting.Chunks;
+using Mommie.Runtime.Hosting.Chunks.Storage;
 using Mommie.Runtime.Hosting.Nodes;
 using Mommie.Runtime.Hosting.Observing;
 using Mommie.Runtime.Modules.Keys;
@@ -72,6 +74,12 @@ public sealed record NodeSetup
     /// <summary>The host's own quota, if the plan overrides limits. Log entries older than any revision replay under it.</summary>
     internal long? UnrevisedIssuerBytes { get; init; }
 
+    /// <summary>The chunks in the node's memory; null if the deployment chunks no TYPE.</summary>
+    internal NodeContent? Content { get; init; }
+
+    /// <summary>Where a node with a log stores chunks; null for its directory.</summary>
+    internal IPackDirectory? Packs { get; init; }
+
     /// <summary>Makes a node of the directory that <c>mommie keys</c> wrote for it.</summary>
     /// <param name="program">The generated program.</param>
     /// <param name="options">The directory, and whose it is.</param>
@@ -141,6 +149,10 @@ public sealed record NodeSetup
             : null;
     }
 
+    /// <summary>Adds an empty chunk store, if the deployment needs one and there is none.</summary>
+    internal NodeSetup WithContent() =>
+        Content is null && Plan.Chunking is { Count: > 0 } ? this with { Content = new(Plan, Limits) } : this;
+
     /// <summary>Makes the core of the principal.</summary>
     /// <param name="host">What carries out its effects.</param>
     internal INodeCore CreateCore(INodeHost host)
@@ -154,6 +166,7 @@ public sealed record NodeSetup
         var trace = Trace is null
             ? null
             : new HostedTrace(Program, Setting(), Self, Plan.Epoch, line => Trace.Write(line, Logger, Self));
+        host = Content?.Observe(host) ?? host;
         var core = Program.Create(Setting(trace is null ? null : trace.Answered), Self, Application, host);
         if (trace is not null)
         {
@@ -185,6 +198,7 @@ public sealed record NodeSetup
             Constants = Plan.Constants,
             Assertions = Assertions,
             Answered = answered,
+            Chunks = Content?.Store,
             Undone = new UndoneLog(Logger, Self, Time).Write,
             BudgetPerIssuer = Limits.IssuerBytes,
             Durations = DurationsOf(Plan),

@@ -44,6 +44,9 @@ public sealed class NodeDirectory : IDisposable
     /// <summary>Whether the principal has started with these keys before.</summary>
     internal bool IsUsed => File.Exists(Path.Combine(path, KeyFiles.Started));
 
+    /// <summary>The directory of the pack files that belong to the log.</summary>
+    internal string ChunksPath => Path.Combine(path, "chunks");
+
     /// <summary>The files that serve rollback detection.</summary>
     internal WatermarkFiles Watermarks => new(path);
 

@@ -40,6 +40,11 @@ public static class PlanCheck
             return $"it has {names.Count} principals, and {Most} are the most";
         }
 
+        if (plan.Chunking?.FirstOrDefault(line => line.Hash != "SHA-256") is { } chunked)
+        {
+            return $"it chunks {chunked.Type} with {chunked.Hash}, and this version can only with SHA-256";
+        }
+
         var unknown = plan
             .Roles.SelectMany(r => r.Members)
             .Concat(plan.Channels.SelectMany(c => c.From.Concat(c.To)))

@@ -73,7 +73,7 @@ internal sealed class ChunkStore(IReadOnlyCollection<string> types, bool isSimul
 
     public IChunk? FindChunk(ChunkId id) => chunks.Find(id);
 
-    /// <summary>Adds a complete value.</summary>
+    /// <summary>Adds a complete value, whose tree must be the canonical one.</summary>
     public Content Add(IChunk root) => contents.Find(root.Id) ?? contents.Add(root.Id, new(Intern(root)));
 
     /// <summary>Adds a subtree, visiting only the chunks that are new.</summary>

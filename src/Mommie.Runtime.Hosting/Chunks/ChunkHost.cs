@@ -1,0 +1,303 @@
+using Mommie.Runtime.Hosting.Chunks.Fetching;
+using Mommie.Runtime.Hosting.Chunks.Storage;
+using Mommie.Runtime.Hosting.Connections;
+using Mommie.Runtime.Hosting.Delivery;
+using Mommie.Runtime.Hosting.Durability;
+using Mommie.Runtime.Hosting.Loops;
+using Mommie.Runtime.Hosting.Nodes;
+using Mommie.Runtime.Hosting.Observing;
+using Mommie.Runtime.Modules.Tokens;
+using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Wire.Chunks;
+
+namespace Mommie.Runtime.Hosting.Chunks;
+
+/// <summary>
+/// A node's part in a deployment that chunks TYPEs: it admits a statement only when its content is present and durable, and
+/// exchanges chunks with peers. Runs on the event loop.
+/// </summary>
+internal sealed class ChunkHost : IDisposable
+{
+    private static readonly TimeSpan TickTime = Source.Wait / 2;
+
+    private readonly NodeSetup setup;
+    private readonly ILoop loop;
+    private readonly Node node;
+    private readonly NodeContent content;
+    private readonly Dictionary<Principal, Outbox> outboxes;
+    private readonly ChunkLog log;
+    private readonly Leases leases;
+    private readonly Pusher pusher;
+    private readonly ChunkServer server;
+    private readonly Fetcher fetcher;
+    private readonly WaitingRoom waiting;
+    private readonly DurableContent? disk;
+    private bool isTicking;
+
+    /// <summary>Makes the host of a node whose core has been created.</summary>
+    /// <exception cref="SettingException">The generated code cannot chunk, or a node with a log has no place for chunks.</exception>
+    public ChunkHost(NodeSetup setup, ILoop loop, Node node, INodeCore core, DurableCore? durable, Courier courier)
+    {
+        (this.setup, this.loop, this.node, content) = (setup, loop, node, setup.Content!);
+        if (content.Store.Unbound.Count > 0 && setup.Program.Roles.Any(role => role.Name == core.Role))
+        {
+            throw new SettingException(
+                $"{setup.Plan.Deployment} chunks {string.Join(", ", content.Store.Unbound)}, and the code of "
+                    + $"{setup.Plan.Program} cannot: generate it again with this version of mommie"
+            );
+        }
+
+        outboxes = courier.Outboxes.ToDictionary(outbox => outbox.Verifier);
+        log = new(setup.Logger, setup.Self, loop);
+        leases = new(loop);
+        pusher = new(setup, content.Store, LinkTo);
+        server = new(content.Store, leases);
+        fetcher = new(content, loop, log, LinkTo, Fetched);
+        waiting = new(content.Quota, setup.Limits.IssuerBytes / 4);
+        content.Store.Written += Computed;
+        if (durable is not null)
+        {
+            disk = new(durable, content.Store, PacksOf(setup), setup.Limits.HashesShortFields)
+            {
+                Stored = Release,
+                Failed = node.Stop,
+                Replayed = () => Recharge(core),
+            };
+            durable.Add(disk);
+        }
+    }
+
+    /// <summary>Decides which statements of a message can be taken in, and fetches what the others lack.</summary>
+    /// <returns>Null if the message has no Merkle root.</returns>
+    public Admission? Admit(Peer peer, Principal? channel, ReadOnlySpan<byte> message, List<OpenedStatement> opened)
+    {
+        Admission? admission = null;
+        WaitingMessage? waiter = null;
+        for (var i = 0; i < opened.Count; i++)
+        {
+            var statement = opened[i].Statement;
+            if (content.Store.RootsOf(statement) is not { Count: > 0 } roots)
+            {
+                continue;
+            }
+
+            // Whoever cites a statement pays for it, so that nobody can use up another's quota.
+            var payer = opened[^1].Statement.Issuer;
+            var present = content.Pin(statement, roots).ToList();
+            admission ??= new();
+            if (!content.IsCharged(statement) && !HasRoom(payer, roots))
+            {
+                log.QuotaFull(payer, content.Quota.LimitOf(payer));
+                admission.Deferred.Add(i);
+            }
+            else if (
+                Awaited(statement, roots, present, [statement.Issuer, payer, peer.Principal]) is { Count: > 0 } awaited
+            )
+            {
+                waiter ??= new(peer, channel, message.ToArray(), payer, loop.Now);
+                waiter.Awaited.UnionWith(awaited);
+                present.ForEach(value => waiter.Pinned.TryAdd(value.Id, value));
+                admission.Deferred.Add(i);
+            }
+            else
+            {
+                admission.Contents.UnionWith(present);
+            }
+
+            present.ForEach(value => leases.Release(peer.Principal, value.Id));
+        }
+
+        if (waiter is not null)
+        {
+            waiting.Add(admission!.Waiting = waiter);
+            Tick();
+        }
+
+        return admission;
+    }
+
+    /// <inheritdoc cref="DurableContent.Log"/>
+    public void Log(Admission admission) => disk?.Log(admission);
+
+    /// <summary>During replay: loads the content of the statements that were taken in.</summary>
+    public Admission Recall(List<OpenedStatement> opened)
+    {
+        disk!.Settle();
+        var admission = new Admission { Deferred = disk.TakeDeferred() };
+        foreach (var (_, (statement, _)) in opened.Index().Where(item => !admission.Deferred.Contains(item.Index)))
+        {
+            var roots = content.Store.RootsOf(statement);
+            admission.Contents.UnionWith(roots.Select(root => disk.Recover(root.Id)));
+            content.Pin(statement, roots);
+        }
+
+        return admission;
+    }
+
+    /// <inheritdoc cref="NodeContent.Charge"/>
+    public void Charge(WireStatement statement, Principal payer) => content.Charge(statement, payer);
+
+    /// <inheritdoc cref="WaitingRoom.TakeReady"/>
+    public WaitingMessage? TakeReady() => waiting.TakeReady();
+
+    /// <summary>The node publishes a statement.</summary>
+    public void Publish(WireStatement statement) => pusher.Push(statement);
+
+    /// <summary>Takes a frame about chunks.</summary>
+    /// <returns>Null, or why the link has to be closed.</returns>
+    public string? Receive(Link link, FrameKind kind, ReadOnlySpan<byte> frame)
+    {
+        loop.Ready(node);
+        return kind switch
+        {
+            FrameKind.ChunkRequest => server.Requested(link, frame),
+            FrameKind.Chunk => fetcher.Receive(link, frame),
+            _ => Pushed(link.Peer.Principal, frame),
+        };
+    }
+
+    /// <summary>Sends requests and chunks; called at the end of each turn, after statements have had the links.</summary>
+    public void Send()
+    {
+        disk?.Settle();
+        fetcher.Request();
+        server.Send();
+    }
+
+    /// <summary>Closes the pack files.</summary>
+    public void Dispose() => disk?.Dispose();
+
+    private static IPackDirectory PacksOf(NodeSetup setup) =>
+        setup.Packs
+        ?? new PackDirectory(
+            setup.Directory?.ChunksPath
+                ?? throw new SettingException(
+                    $"{setup.Self} has a write-ahead log and chunked TYPEs, so it needs NodeSetup.Directory for their content"
+                )
+        );
+
+    private Link? LinkTo(Principal peer) =>
+        outboxes.GetValueOrDefault(peer)?.Link is { Closed: null } link ? link : null;
+
+    // The declared size of a missing value is an upper bound: it may share chunks with those that are charged.
+    private bool HasRoom(Principal payer, IReadOnlyList<RootReference> roots) =>
+        roots.Aggregate(
+            content.Quota.RoomOf(payer),
+            (room, root) => room < 0 || content.Store.Find(root.Id) is not null ? room : room - root.Id.Cost()
+        ) >= 0;
+
+    // The roots that a statement has to wait for. Starts fetching or storing each.
+    private List<ChunkId> Awaited(
+        WireStatement statement,
+        IReadOnlyList<RootReference> roots,
+        List<Content> present,
+        Principal[] vouchers
+    )
+    {
+        var awaited = present.Where(value => disk?.Prepare(value) == false).Select(value => value.Id).ToList();
+        foreach (var value in present)
+        {
+            value.Holders.Add(statement.Issuer);
+            value.Holders.UnionWith(statement.Verifiers);
+        }
+
+        foreach (var root in roots.ExceptBy(present.Select(value => value.Id), root => root.Id))
+        {
+            awaited.Add(root.Id);
+            foreach (var voucher in vouchers.Where(outboxes.ContainsKey))
+            {
+                fetcher.Vouch(root, voucher, pusher.BothCompute(root, voucher));
+            }
+        }
+
+        return awaited;
+    }
+
+    private string? Pushed(Principal sender, ReadOnlySpan<byte> frame)
+    {
+        if (ChunkFrames.ReadPages(frame) is not { } root)
+        {
+            return "a pushed value is malformed or too large";
+        }
+
+        var value = content.Store.Add(root);
+        leases.Grant(sender, value);
+        Arrived(value);
+        return null;
+    }
+
+    private void Computed(Content value)
+    {
+        disk?.Written(value);
+        Arrived(value);
+    }
+
+    // The statement may be dead by now, and the next attempt still needs the chunks.
+    private void Fetched(Content value)
+    {
+        if (value.Id.IsLarge())
+        {
+            leases.Grant(setup.Self, value);
+        }
+
+        Arrived(value);
+    }
+
+    private void Arrived(Content value)
+    {
+        fetcher.End(value.Id);
+        if (waiting.Awaits(value.Id))
+        {
+            waiting.Pin(value);
+            if (disk?.Prepare(value) != false)
+            {
+                Release(value);
+            }
+        }
+    }
+
+    private void Release(Content value)
+    {
+        waiting.Release(value);
+        loop.Ready(node);
+    }
+
+    private void Recharge(INodeCore core)
+    {
+        foreach (var statement in core.HeldStatements.Where(s => s.Issuer != setup.Self))
+        {
+            content.Pin(statement, content.Store.RootsOf(statement));
+            content.Charge(statement, statement.Issuer);
+        }
+    }
+
+    // Waits and patience end with time alone, so they are checked while anything is missing.
+    private void Tick()
+    {
+        if (isTicking || node.Ended.IsCompleted || (waiting.IsEmpty && fetcher.IsIdle))
+        {
+            return;
+        }
+
+        isTicking = true;
+        loop.After(
+            TickTime,
+            () =>
+            {
+                waiting.Evict(IsStale);
+                fetcher.Sweep(waiting.Awaits);
+                fetcher.Request();
+                isTicking = false;
+                Tick();
+            }
+        );
+    }
+
+    // A sender retransmits every few seconds until it retires the statement.
+    private bool IsStale(WaitingMessage message)
+    {
+        var since = loop.Now - setup.Limits.SilenceTime;
+        return message.Seen < since
+            && !message.Awaited.Any(root => message.Pinned.ContainsKey(root) || fetcher.HasProgressed(root, since));
+    }
+}

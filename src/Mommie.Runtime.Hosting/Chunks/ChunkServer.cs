@@ -1,0 +1,58 @@
+using Mommie.Runtime.Hosting.Chunks.Fetching;
+using Mommie.Runtime.Hosting.Connections;
+using Mommie.Runtime.Wire.Chunks;
+
+namespace Mommie.Runtime.Hosting.Chunks;
+
+/// <summary>Answers chunk requests in order, in the room that statements leave on a link.</summary>
+internal sealed class ChunkServer(ChunkStore store, Leases leases)
+{
+    private readonly Dictionary<Link, Queue<IChunk?>> answers = [];
+
+    /// <summary>Takes a request.</summary>
+    /// <returns>Null, or why the link has to be closed.</returns>
+    public string? Requested(Link link, ReadOnlySpan<byte> content)
+    {
+        var queue = answers.TryGetValue(link, out var known) ? known : answers[link] = new();
+        if (queue.Count + (content.Length / ChunkId.Size) > Source.MaxRequests + 1)
+        {
+            return $"it has more than {Source.MaxRequests} chunk requests open";
+        }
+
+        if (ChunkId.ReadAll(content) is not [var root, .. var wanted])
+        {
+            return "a chunk request is malformed";
+        }
+
+        // A long transfer has to outlast the statement, which the next checkpoint retires.
+        if (store.Find(root) is { } value && root.IsLarge())
+        {
+            leases.Grant(link.Peer.Principal, value);
+        }
+
+        foreach (var id in wanted)
+        {
+            queue.Enqueue(store.FindChunk(id));
+        }
+
+        return null;
+    }
+
+    /// <summary>Sends what there is room for. A link that fills up gives the node a turn when it has drained.</summary>
+    public void Send()
+    {
+        foreach (var (link, queue) in answers)
+        {
+            while (link is { Closed: null, HasRoom: true } && queue.TryDequeue(out var chunk))
+            {
+                ChunkFrames.WriteChunk(link.Output, chunk);
+            }
+
+            link.Flush();
+            if (queue.Count == 0 || link.Closed is not null)
+            {
+                answers.Remove(link);
+            }
+        }
+    }
+}

@@ -1,0 +1,70 @@
+using System.Runtime.CompilerServices;
+using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Wire.Chunks;
+
+namespace Mommie.Runtime.Hosting.Chunks;
+
+/// <summary>The chunks of one start of a node, with the statements that pin them and the principals that pay for them.</summary>
+internal sealed class NodeContent(Plan plan, HostLimits limits)
+{
+    private readonly ConditionalWeakTable<WireStatement, List<Content>> pins = [];
+    private readonly Dictionary<WireStatement, (Principal Payer, List<Content> Contents)> charged = [];
+
+    public ChunkStore Store { get; } = new([.. plan.Chunking!.Select(line => line.Type)], limits.HashesShortFields);
+
+    public ChunkQuota Quota { get; } = new(plan, limits);
+
+    /// <summary>Keeps the content of a statement for as long as this object is alive: in the core, a queue or a citation.</summary>
+    /// <returns>As much of the content as is present.</returns>
+    public IReadOnlyList<Content> Pin(WireStatement statement, IReadOnlyList<RootReference> roots)
+    {
+        if (roots.Count == 0)
+        {
+            return [];
+        }
+
+        List<Content> present = [.. roots.Select(root => Store.Find(root.Id)).OfType<Content>()];
+        pins.AddOrUpdate(statement, present);
+        return present;
+    }
+
+    public bool IsCharged(WireStatement statement) => charged.ContainsKey(statement);
+
+    /// <summary>Charges the pinned content of a statement until the core retires it.</summary>
+    public void Charge(WireStatement statement, Principal payer)
+    {
+        if (pins.TryGetValue(statement, out var contents) && charged.TryAdd(statement, (payer, contents)))
+        {
+            contents.ForEach(content => Quota.Charge(payer, content));
+        }
+    }
+
+    /// <summary>Observes the effects of a core as they happen, before any of them waits for the disk.</summary>
+    public INodeHost Observe(INodeHost host) => new Observer(this, host);
+
+    private void Refund(WireStatement statement)
+    {
+        if (charged.Remove(statement, out var charge))
+        {
+            charge.Contents.ForEach(content => Quota.Refund(charge.Payer, content));
+        }
+    }
+
+    private sealed class Observer(NodeContent content, INodeHost host) : INodeHost
+    {
+        public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing)
+        {
+            content.Pin(statement, content.Store.RootsOf(statement));
+            host.Publish(statement, citing);
+        }
+
+        public void Emit(NodeCall output) => host.Emit(output);
+
+        public void Retire(WireStatement statement)
+        {
+            content.Refund(statement);
+            host.Retire(statement);
+        }
+    }
+}
