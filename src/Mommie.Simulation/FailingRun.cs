@@ -59,7 +59,7 @@ public sealed class FailingRun
         {
             Answers = run.Notes.TakeAnswers,
         };
-        new Rerun(system, run.Faults, run.Notes, trace).Run(tape);
+        new Rerun(system, run, trace).Run(tape);
         using var writer = new StringWriter();
         trace.WriteTo(writer);
         return run.Notes.Tell(writer.ToString());

@@ -1,6 +1,7 @@
 using System.Reflection;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Hosting.Delivery.Digests;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Plans;
@@ -42,9 +43,9 @@ public sealed class SimulatedSystem
         judge =
             program.GetType().Assembly.GetTypes().FirstOrDefault(t => t.IsSubclassOf(typeof(Judge)))
             ?? throw new SettingException($"{program.Name} was not generated for the simulator");
-        Setting = SettingOf(default);
+        Setting = SettingOf(default, null);
         Asked = asked;
-        Invariants = NewJudge().Invariants;
+        Invariants = NewJudge(null).Invariants;
         if (asked?.FirstOrDefault(name => Invariants.All(i => i.Name != name)) is { } unknown)
         {
             throw new SettingException($"{program.Name} has no INVARIANT {unknown}");
@@ -79,13 +80,14 @@ public sealed class SimulatedSystem
     internal NodeSetting Setting { get; }
 
     /// <summary>The same for one node: members of a role wait unequally long.</summary>
-    internal NodeSetting SettingOf(Principal me) =>
+    internal NodeSetting SettingOf(Principal me, NodeContent? content) =>
         new NodeSetup
         {
             Plan = Plan,
             Program = Program,
             Self = me,
             Notary = null!,
+            Content = content,
         }.Setting();
 
     private IReadOnlyList<string>? Asked { get; }
@@ -171,12 +173,17 @@ public sealed class SimulatedSystem
     internal bool IsAsked(Invariant invariant) =>
         Asked is { } names && (names.Count == 0 || names.Contains(invariant.Name));
 
+    /// <summary>An empty chunk store; null if the deployment chunks no TYPE.</summary>
+    internal NodeContent? NewContent() =>
+        Plan.Chunking is { Count: > 0 } ? new(Plan, new() { HashesShortFields = true }) : null;
+
     /// <summary>A judge for one run.</summary>
-    internal Judge NewJudge()
+    /// <param name="content">Every chunked value of the run.</param>
+    internal Judge NewJudge(NodeContent? content)
     {
         try
         {
-            return (Judge)Activator.CreateInstance(judge, Setting)!;
+            return (Judge)Activator.CreateInstance(judge, content is null ? Setting : SettingOf(default, content))!;
         }
         catch (TargetInvocationException e) when (e.InnerException is SettingException reason)
         {

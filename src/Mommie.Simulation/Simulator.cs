@@ -73,7 +73,7 @@ public static class Simulator
             return new(system, run, [], seed, violation);
         }
 
-        var shortening = new Shortening(system, run.Faults, run.Notes, violation);
+        var shortening = new Shortening(system, run, violation);
         var tape = shortening.Shorten(run.Tape, cancel) ?? run.Tape;
         return new(system, run, tape, seed, violation);
     }

@@ -27,7 +27,7 @@ internal static class Rehearsal
     /// <summary>The statements of a rehearsal as they travel.</summary>
     internal static IReadOnlyList<WireStatement> Sayings(SimulatedSystem system)
     {
-        var records = system.NewJudge().Records;
+        var records = system.NewJudge(system.NewContent()).Records;
         var types = system.Program.RecordTypes.ToList();
         return
         [

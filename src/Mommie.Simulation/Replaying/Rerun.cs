@@ -14,10 +14,11 @@ internal sealed class Rerun
     private readonly HashSet<WireStatement> published = [];
     private readonly Dictionary<Principal, INodeCore> nodes = [];
 
-    internal Rerun(SimulatedSystem system, Faults faults, CallNotes notes, INodeWitness? witness = null)
+    internal Rerun(SimulatedSystem system, SimulatedRun run, INodeWitness? witness = null)
     {
-        this.faults = faults;
-        var judge = system.NewJudge();
+        faults = run.Faults;
+        var notes = run.Notes;
+        var judge = system.NewJudge(run.Content);
         judge.Begin(faults.Lying, faults.Stopping);
         if (witness is not null)
         {
@@ -28,7 +29,7 @@ internal sealed class Rerun
         foreach (var (me, _) in system.Nodes.Where(n => !faults.Lying.Contains(n.Principal)))
         {
             var core = system.Program.Create(
-                system.SettingOf(me),
+                system.SettingOf(me, run.Content),
                 me,
                 judge.NewApplication(notes),
                 new Host(published)

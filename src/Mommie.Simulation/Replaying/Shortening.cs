@@ -1,9 +1,7 @@
-using Mommie.Runtime.Nodes;
-
 namespace Mommie.Simulation;
 
 /// <summary>Leaves out what a violation does not need: half of what happened, then quarters, then single things.</summary>
-internal sealed class Shortening(SimulatedSystem system, Faults faults, CallNotes notes, Violation violation)
+internal sealed class Shortening(SimulatedSystem system, SimulatedRun failing, Violation violation)
 {
     // Work, not time: the same run gives the same short one on every machine.
     private const long MostWork = 1_000_000;
@@ -74,7 +72,7 @@ internal sealed class Shortening(SimulatedSystem system, Faults faults, CallNote
 
     private List<Happening>? Useful(List<Happening> tape)
     {
-        var run = new Rerun(system, faults, notes);
+        var run = new Rerun(system, failing);
         var useful = run.Run(tape);
         work += tape.Count + WorkOfARun;
         return violation.IsLike(run.Violation) ? useful : null;

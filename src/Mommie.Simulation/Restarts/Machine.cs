@@ -10,6 +10,7 @@ internal sealed class Machine(string name, Shadow shadow, Scheduler scheduler, W
     private readonly TimeSpan flushTime = dice.Between(weather.Latency / 30, weather.Latency);
     private readonly Dice compactions = dice.Other(2);
     private SimulatedLog? log;
+    private SimulatedPacks? packs;
     private bool isDamaged;
 
     /// <summary>Its node.</summary>
@@ -27,6 +28,14 @@ internal sealed class Machine(string name, Shadow shadow, Scheduler scheduler, W
     /// <summary>Opens the log for one start of the node.</summary>
     internal IStatementLog OpenLog(ILoop loop) =>
         log = new(disk, shadow, compactions, finish => loop.After(flushTime * (0.5 + dice.Share()), finish));
+
+    /// <summary>Opens the pack files for one start of the node.</summary>
+    internal SimulatedPacks OpenPacks(ILoop loop)
+    {
+        packs ??= new(disk, dice.Other(4));
+        packs.Later = finish => loop.After(flushTime * (0.5 + dice.Share()), finish);
+        return packs;
+    }
 
     /// <summary>The process is killed, the power fails, or the disk fills up or is damaged.</summary>
     /// <param name="mayStayAway">Whether FAULTS lets the node stop for good, which it does when its log is damaged.</param>
@@ -58,6 +67,7 @@ internal sealed class Machine(string name, Shadow shadow, Scheduler scheduler, W
             default:
                 Crash();
                 disk.LosePower();
+                packs!.LosePower();
                 break;
         }
     }
@@ -103,6 +113,7 @@ internal sealed class Machine(string name, Shadow shadow, Scheduler scheduler, W
 
     private void Crash()
     {
+        packs!.Interrupt();
         Seat.Kill();
         shadow.Crash();
         scheduler.After(dice.Between(weather.Latency / 10, weather.LongestDelay * 2), Mend);

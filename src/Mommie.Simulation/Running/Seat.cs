@@ -82,6 +82,9 @@ internal sealed class Seat
     internal SimulatedLink LinkWith(Seat other, Line line) =>
         new(this, PeerOf(other.Me) with { Incarnation = other.incarnation }, limits, line);
 
+    /// <summary>What a Byzantine node does to the chunks that it sends; null for an honest one.</summary>
+    internal ChunkFaults? ChunkFaults { get; set; }
+
     /// <summary>Takes who is speaking to it.</summary>
     internal Action<Principal>? Hears { get; init; }
 

@@ -1,6 +1,7 @@
 using System.Numerics;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Modules.Tokens.Texts;
@@ -51,7 +52,8 @@ internal sealed class SimulatedRun
     {
         this.system = system;
         var dice = new Dice(seed);
-        judge = system.NewJudge();
+        Content = system.NewContent();
+        judge = system.NewJudge(Content);
         watch = new(system, judge);
         var weather = Weather.Of(system.Plan, dice.Other(1));
         Faults = Faults.Of(rehearsed is null ? judge.Faults : [], dice.Other(2));
@@ -140,6 +142,9 @@ internal sealed class SimulatedRun
 
     /// <summary>The newest messages between honest nodes, where somebody listens.</summary>
     internal IReadOnlyList<Heard> Overheard => overheard.Messages;
+
+    /// <summary>Every chunked value of the run; null if the deployment chunks no TYPE.</summary>
+    internal NodeContent? Content { get; }
 
     /// <summary>Which calls led to results.</summary>
     internal CallNotes Notes => notes;
@@ -299,13 +304,19 @@ internal sealed class SimulatedRun
 
     private void PlaceWithLog(Principal me, Weather weather, Dice dice)
     {
-        var watched = SetupOf(me, new SimulatedProgram(system.Program, Watched), null!);
+        var watched = SetupOf(me, new SimulatedProgram(system.Program, Watched), null!, knowsAllContent: true);
         var shadow = new Shadow(watched.CreateCore, watch, statements);
         var program = new SimulatedProgram(system.Program, shadow.Follow);
         var machine = new Machine(me.Name, shadow, scheduler, weather, dice.Other(1));
         var limits = watched.Limits with { LogBytes = machine.LogBytes };
         machine.Seat = Place(
-            loop => SetupOf(me, program, NotaryOf(me)) with { Log = machine.OpenLog(loop), Limits = limits },
+            loop =>
+                SetupOf(me, program, NotaryOf(me)) with
+                {
+                    Log = machine.OpenLog(loop),
+                    Packs = machine.OpenPacks(loop),
+                    Limits = limits,
+                },
             0,
             dice
         );
@@ -333,11 +344,16 @@ internal sealed class SimulatedRun
                 (create, host) => new LyingCore(create(host), host, lies, own)
             );
             var notary = new Notary(system.Plan, system.Program.RecordTypes, me.Name, system.Keys.Of(me.Name));
-            Place(_ => SetupOf(me, program, new LyingNotary(notary, lies)), face, own);
+            var seat = Place(
+                _ => SetupOf(me, program, new LyingNotary(notary, lies), knowsAllContent: true),
+                face,
+                own
+            );
+            seat.ChunkFaults = Content is null ? null : new(dice.Other(200 + face));
         }
     }
 
-    private NodeSetup SetupOf(Principal me, NodeProgram program, INotary notary) =>
+    private NodeSetup SetupOf(Principal me, NodeProgram program, INotary notary, bool knowsAllContent = false) =>
         new()
         {
             Plan = system.Plan,
@@ -347,7 +363,17 @@ internal sealed class SimulatedRun
             Application = judge.NewApplication(notes),
             AllowUnproved = true,
             Limits = new() { HashesShortFields = true },
+            Content = ContentOf(knowsAllContent),
         };
+
+    // Honest nodes have to fetch. Shadows have no network, and Byzantine nodes need the content of what they invent.
+    private NodeContent? ContentOf(bool knowsAll)
+    {
+        var own = system.NewContent();
+        own?.Store.Written += value => Content!.Store.Add(value.Root);
+        own?.Store.Fallback = knowsAll ? Content!.Store : null;
+        return own;
+    }
 
     private Seat Place(Func<NodeLoop, NodeSetup> setup, int face, Dice dice)
     {
