@@ -1,0 +1,177 @@
+using System.Buffers.Binary;
+using Mommie.Runtime;
+using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Hosting.Connections;
+using Mommie.Runtime.Hosting.Loops;
+using Mommie.Runtime.Hosting.Nodes;
+using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Modules.Tokens;
+using Mommie.Runtime.Nodes;
+using Xunit;
+
+namespace Mommie.Nodes.Tests.Chunks;
+
+/// <summary>A frame between two peers.</summary>
+internal sealed record Frame(string From, string To, FrameKind Kind, byte[] Content);
+
+/// <summary>Nodes of <see cref="Mirror"/> without logs, on one thread in virtual time, with every frame in the test's hands.</summary>
+internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
+{
+    private static readonly TimeSpan Latency = TimeSpan.FromMilliseconds(1);
+
+    private readonly PriorityQueue<Action, (TimeSpan, long)> events = new();
+    private readonly Dictionary<string, Node> nodes = [];
+    private readonly HostLimits limits;
+    private long order;
+
+    public VirtualPeers(string names, HostLimits? limits = null)
+    {
+        this.limits = limits ?? new();
+        var plan = Mirror.PlanFor(names.Split(' ').ToDictionary(name => name, _ => 1));
+        var keys = KeySet.Create(plan);
+        foreach (var name in names.Split(' '))
+        {
+            var setup = new NodeSetup
+            {
+                Plan = plan,
+                Program = Mirror.Program,
+                Self = new(name),
+                Notary = new Notary(plan, Mirror.Program.RecordTypes, name, keys.Of(name)),
+                Application = Mirror.NewApplication(),
+                Limits = this.limits,
+            };
+            nodes[name] = new(setup, this, (_, _) => this) { Output = output => Outputs.Add((name, output)) };
+            nodes[name].Start();
+        }
+    }
+
+    public TimeSpan Now { get; private set; }
+
+    public IEnumerable<Principal> Servers => [];
+
+    /// <summary>What has arrived.</summary>
+    public List<Frame> Frames { get; } = [];
+
+    public List<(string Node, NodeCall Call)> Outputs { get; } = [];
+
+    /// <summary>Why links were closed.</summary>
+    public List<string> Closures { get; } = [];
+
+    /// <summary>Alters a frame, or drops it by returning null.</summary>
+    public Func<Frame, Frame?> Tamper { get; set; } = frame => frame;
+
+    public Node this[string name] => nodes[name];
+
+    /// <summary>Links two nodes.</summary>
+    /// <returns>The second one's end.</returns>
+    public Link Connect(string one, string other)
+    {
+        var (near, far) = (new VirtualLink(this, one, other), new VirtualLink(this, other, one));
+        (near.Other, far.Other) = (far, near);
+        nodes[one].Connected(near);
+        nodes[other].Connected(far);
+        return far;
+    }
+
+    public void Call(string name, string text)
+    {
+        var call = nodes[name].Parse(text, out var error);
+        Assert.True(call is not null, error);
+        Assert.Null(nodes[name].Call(call));
+    }
+
+    public void Run(int milliseconds)
+    {
+        var end = Now + TimeSpan.FromMilliseconds(milliseconds);
+        while (events.TryPeek(out _, out var next) && next.Item1 <= end)
+        {
+            Now = next.Item1;
+            events.Dequeue()();
+        }
+
+        Now = end;
+        Assert.All(nodes.Values, node => Assert.Null(node.Ended.Exception));
+    }
+
+    public long Bytes(FrameKind kind) => Frames.Where(f => f.Kind == kind).Sum(f => (long)f.Content.Length);
+
+    /// <summary>The ids of the notes that a node has taken in.</summary>
+    public long[] Notes(string name) => [.. Outputs.Where(o => o.Node == name).Select(o => (long)o.Call.Arguments[0])];
+
+    public string? StateOf(string name) => nodes[name].Status().ApplicationState;
+
+    public void Ready(ILoopMember member)
+    {
+        if (!member.IsReady)
+        {
+            member.IsReady = true;
+            At(
+                Now,
+                () =>
+                {
+                    member.IsReady = false;
+                    member.Turn();
+                }
+            );
+        }
+    }
+
+    public void At(TimeSpan due, Action action) => events.Enqueue(action, (due > Now ? due : Now, order++));
+
+    public bool Authenticates(Principal other) => false;
+
+    public void Open() { }
+
+    public void Close() { }
+
+    public void Dispose()
+    {
+        foreach (var node in nodes.Values)
+        {
+            node.Stop();
+            node.Release();
+        }
+    }
+
+    private sealed class VirtualLink(VirtualPeers peers, string me, string other)
+        : Link(peers, new(new(other), default, false), peers.limits)
+    {
+        public VirtualLink Other { get; set; } = null!;
+
+        public override void Flush()
+        {
+            if (Output.Count > 0 && Closed is null)
+            {
+                var (wasFull, bytes) = (!HasRoom, Swap(new()).Written);
+                peers.At(peers.Now + Latency, () => Other.Arrive(bytes, wasFull ? Drained : null));
+            }
+        }
+
+        protected override void End()
+        {
+            peers.Closures.Add(Closed!);
+            peers.At(peers.Now, () => peers[me].Disconnected(this));
+            peers.At(peers.Now + Latency, () => Other.Close("the other end has closed"));
+        }
+
+        private void Arrive(ReadOnlyMemory<byte> bytes, Action? drained)
+        {
+            while (!bytes.IsEmpty)
+            {
+                var end = sizeof(int) + BinaryPrimitives.ReadInt32LittleEndian(bytes.Span);
+                if (peers.Tamper(new(other, me, (FrameKind)bytes.Span[4], bytes[5..end].ToArray())) is { } frame)
+                {
+                    peers.Frames.Add(frame);
+                    Take(
+                        [.. BitConverter.GetBytes(frame.Content.Length + 1), (byte)frame.Kind, .. frame.Content],
+                        peers[me]
+                    );
+                }
+
+                bytes = bytes[end..];
+            }
+
+            drained?.Invoke();
+        }
+    }
+}
