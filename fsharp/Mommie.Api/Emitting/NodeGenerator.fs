@@ -1,7 +1,9 @@
 namespace Mommie.Api
 
+open System.Collections.Generic
 open Mommie.Core
 open Mommie.Core.Text
+open Mommie.Core.Semantics.Growth
 
 /// C# that runs the nodes of a program.
 [<AbstractClass; Sealed>]
@@ -18,6 +20,33 @@ type NodeGenerator =
     /// The same for the simulator: with ghost variables, and a class that tells whether the INVARIANTs hold.
     static member GenerateSimulated(source: SourceText) : EmitReport =
         NodeGenerator.Emit(source, null, [], true, true)
+
+    /// What is bounded, and what may grow, in the nodes that `Generate` writes; empty if the program has errors.
+    static member ExplainGrowth(source: SourceText, byHand: string seq) : IReadOnlyList<GrowthFinding> =
+        let convert (finding: Report.Finding) : GrowthFinding =
+            let reason, fix =
+                match finding.Verdict with
+                | Report.Bounded basis -> basis, None
+                | Report.MayGrow(cause, change) -> cause, Some change
+
+            {
+                Node = finding.Role
+                Kind =
+                    match finding.Kind with
+                    | Report.Kind.Record -> "record"
+                    | Report.Kind.Variable -> "variable"
+                    | Report.Kind.Transition -> "transition"
+                Name = finding.Name
+                Span = Convert.span finding.Span
+                IsBounded = fix.IsNone
+                Reason = reason
+                Fix = Option.toObj fix
+            }
+
+        (Load.program source).Program
+        |> Option.toList
+        |> List.collect (CSharp.Running.Generate.growth (List.ofSeq byHand))
+        |> Convert.list convert
 
     static member private Emit
         (source: SourceText, space: string | null, byHand: string list, plays: bool, simulates: bool)

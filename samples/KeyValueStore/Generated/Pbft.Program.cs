@@ -51,6 +51,19 @@ public sealed class PbftProgram : NodeProgram
         ];
 
     /// <inheritdoc/>
+    public override IReadOnlyList<string> MayGrow =>
+        [
+            "Client.Reply",
+            "Client.asked",
+            "Client.accepted",
+            "Client.Accept",
+            "Replica.Request",
+            "Replica.ViewChange",
+            "Replica.NewView",
+            "Replica.Assign"
+        ];
+
+    /// <inheritdoc/>
     public override IReadOnlyList<(string Name, IReadOnlyList<string> Constants)> OpaqueTypes =>
         [("Op", []), ("Result", []), ("AppState", [])];
 

@@ -228,6 +228,49 @@ public sealed class ReplicaCore : NodeCore, IReplica
         ViewChangeByV.Opened = OnViewChangeByV;
         ViewChangeByType.Opened = OnViewChangeByType;
         NewViewStatements.Arrived = OnNewViewStatements;
+        CheckpointStatements.CollectWhen(
+            each =>
+                checked(
+                    each.Record.N <= this.Stable
+                        && (each.Record.N < this.Stable
+                            || (each.Record.N <= this.Stable && each.Record.D != this.StableState))
+                        && each.Record.N == 0L
+                ),
+            keepsOwn: true
+        );
+        CommitStatements.CollectWhen(each => checked(each.Record.N < this.LastExec + 1L), keepsOwn: true);
+        NewViewStatements.CollectWhen(
+            each =>
+                checked(
+                    each.Record.V <= this.View
+                        && (each.Record.V < this.View || (each.Record.V <= this.View && this.Active))
+                ),
+            keepsOwn: false
+        );
+        AssignTransition.CollectWhen(each => checked(each.Item3 < this.View));
+        AcceptPrePrepareTransition.CollectWhen(
+            each => checked(each.Item1.V < this.View || each.Item1.N <= this.Stable)
+        );
+        PreparedTransition.CollectWhen(each => checked(each.V < this.View || each.N <= this.Stable));
+        ExecuteTransition.CollectWhen(each => checked(each.N < this.LastExec + 1L));
+        StabiliseTransition.CollectWhen(each => checked(each.N <= this.Stable));
+        RequestTimeoutTransition.CollectWhen(each => checked(each.Item3 < this.View));
+        NewViewTimeoutTransition.CollectWhen(
+            each => checked(each.V < this.View || (each.V <= this.View && this.Active))
+        );
+        JoinViewChangeTransition.CollectWhen(each => checked(each.Item2 < this.View));
+        AnnounceNewViewTransition.CollectWhen(
+            each => checked(each.V < this.View || (each.V <= this.View && this.Active))
+        );
+        EnterNewViewTransition.CollectWhen(
+            each =>
+                checked(
+                    (each.Item1.V <= this.View
+                            && (each.Item1.V < this.View || (each.Item1.V <= this.View && this.Active)))
+                        || (each.Item2.V <= this.View
+                            && (each.Item2.V < this.View || (each.Item2.V <= this.View && this.Active)))
+                )
+        );
         var state = base.DeclareState();
         state.AddVariable("view", Formats.Int, () => this.View, value => this.View = value);
         state.AddVariable("active", Formats.Bool, () => this.Active, value => this.Active = value);
@@ -870,7 +913,7 @@ internal sealed class ReplicaAssignMatch(ReplicaCore node, Held<Request> given1)
             }
 
             v = node.View;
-            if (IsFired((c, req, v)))
+            if (IsFiredAndLive((c, req, v)))
             {
                 WaitFor(node.ViewChanges);
                 return;

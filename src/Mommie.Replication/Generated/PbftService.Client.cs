@@ -68,6 +68,8 @@ internal sealed class ClientCore : NodeCore, IClient
         AcceptTransition = new(this, "Accept", 85);
         SubmitCalls.Opened = OnSubmitCalls;
         ReplyByRecord.Opened = OnReplyByRecord;
+        ReplyStatements.CollectWhen(each => checked(each.Record.Stamp <= this.Answered), keepsOwn: false);
+        AcceptTransition.CollectWhen(each => checked(each.Stamp <= this.Answered));
         var state = base.DeclareState();
         state.AddVariable("answered", Formats.Int, () => this.Answered, value => this.Answered = value);
         state.AddVariable("open", Formats.Option(formats.Op), () => this.Open, value => this.Open = value);

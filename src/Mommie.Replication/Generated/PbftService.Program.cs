@@ -51,6 +51,9 @@ internal sealed class PbftServiceProgram : NodeProgram
         ];
 
     /// <inheritdoc/>
+    public override IReadOnlyList<string> MayGrow => [];
+
+    /// <inheritdoc/>
     public override IReadOnlyList<(string Name, IReadOnlyList<string> Constants)> OpaqueTypes =>
         [("Op", []), ("Result", []), ("AppState", [])];
 

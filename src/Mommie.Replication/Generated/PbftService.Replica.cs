@@ -427,6 +427,93 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         SuspectByRecord.Opened = OnSuspectByRecord;
         ViewChangeByV.Opened = OnViewChangeByV;
         NewViewStatements.Arrived = OnNewViewStatements;
+        CheckpointStatements.CollectWhen(
+            each => checked(each.Record.N <= this.Stable || each.Record.N < this.Floor),
+            keepsOwn: true
+        );
+        CommitStatements.CollectWhen(
+            each => checked(each.Record.N <= this.Applied || each.Record.N <= this.Floor),
+            keepsOwn: true
+        );
+        NewViewStatements.CollectWhen(
+            each => checked(each.Record.V < this.View || (each.Record.V <= this.View && this.Active)),
+            keepsOwn: true
+        );
+        SuspectStatements.CollectWhen(
+            each => checked(each.Record.V <= this.Suspected && each.Record.V < this.View),
+            keepsOwn: true
+        );
+        ViewChangeStatements.CollectWhen(
+            each =>
+                checked(
+                    (each.Record.V < this.View || (each.Record.V <= this.View && this.Active))
+                        && ((each.Record.V <= this.View && this.Active) || each.Record.V < this.View)
+                ),
+            keepsOwn: true
+        );
+        EnqueueTransition.CollectWhen(
+            each =>
+                checked(
+                    each.Item3 < this.View
+                        || (this.Last.ContainsKey(each.Item1) && each.Item2.Stamp <= this.Last[each.Item1])
+                        || (each.Item3 <= this.View
+                            && each.Item2.Stamp <= this.Queued.GetValueOrDefault(each.Item1, 0L))
+                )
+        );
+        ProposeTransition.CollectWhen(each => checked(each < this.Votes));
+        AcceptProposalTransition.CollectWhen(
+            each =>
+                checked(
+                    each.Item1.V < this.View
+                        || each.Item2 < this.Votes
+                        || each.Item1.N <= this.Stable
+                        || (each.Item1.V <= this.View && each.Item1.N <= this.Voted)
+                )
+        );
+        SecondTransition.CollectWhen(
+            each =>
+                checked(
+                    each.Item1.V < this.View
+                        || each.Item2 < this.Votes
+                        || each.Item1.N <= this.Stable
+                        || (each.Item1.V <= this.View && each.Item1.N <= this.Voted)
+                )
+        );
+        PreparedTransition.CollectWhen(each => checked(each.V < this.View || each.N <= this.Stable));
+        ExecuteTransition.CollectWhen(each => checked(each.N <= this.Applied || each.N <= this.Floor));
+        StabiliseTransition.CollectWhen(each => checked(each.N <= this.Stable || each.N < this.Floor));
+        TransferTransition.CollectWhen(each => checked(each.N <= this.Stable || each.N < this.Floor));
+        NoticeLagTransition.CollectWhen(each => checked(each.Item2 < this.Horizon));
+        DropBacklogTransition.CollectWhen(each => checked(each < this.Floor));
+        ForwardRequestTransition.CollectWhen(
+            each =>
+                checked(
+                    each.Item3 < this.View
+                        || (this.Last.ContainsKey(each.Item1) && each.Item2.Stamp <= this.Last[each.Item1])
+                        || (each.Item3 <= this.View
+                            && each.Item2.Stamp <= this.Forwarded.GetValueOrDefault(each.Item1, 0L))
+                )
+        );
+        RequestTimeoutTransition.CollectWhen(
+            each =>
+                checked(
+                    each.Item3 < this.View
+                        || each.Item3 <= this.Suspected
+                        || (this.Last.ContainsKey(each.Item1) && each.Item2.Stamp <= this.Last[each.Item1])
+                )
+        );
+        NewViewTimeoutTransition.CollectWhen(each => checked(each < this.View || each <= this.Suspected));
+        EchoTransition.CollectWhen(each => checked(each.V <= this.Suspected));
+        LeaveTransition.CollectWhen(each => checked(each.V < this.View));
+        AnnounceNewViewTransition.CollectWhen(
+            each => checked(each.V < this.View || (each.V <= this.View && this.Active))
+        );
+        EnterNewViewTransition.CollectWhen(
+            each => checked(each.Item1.V < this.View || (each.Item1.V <= this.View && this.Active))
+        );
+        ReprepareTransition.CollectWhen(
+            each => checked(each.Item2 < this.Votes || each.Item1.N <= this.Stable)
+        );
         var state = base.DeclareState();
         state.AddVariable("view", Formats.Int, () => this.View, value => this.View = value);
         state.AddVariable("active", Formats.Bool, () => this.Active, value => this.Active = value);
@@ -1324,7 +1411,7 @@ internal sealed class ReplicaEnqueueMatch(ReplicaCore node, Held<Request> given1
             }
 
             v = node.View;
-            if (IsFired((c, q, v)))
+            if (IsFiredAndLive((c, q, v)))
             {
                 WaitFor(node.ViewChanges);
                 return;
@@ -2244,7 +2331,7 @@ internal sealed class ReplicaDropBacklogMatch(ReplicaCore node)
             }
 
             n = node.Floor;
-            if (IsFired(n))
+            if (IsFiredAndLive(n))
             {
                 WaitFor(node.FloorChanges);
                 return;
@@ -2356,7 +2443,7 @@ internal sealed class ReplicaForwardRequestMatch(ReplicaCore node, Held<Request>
             }
 
             v = node.View;
-            if (IsFired((c, q, v)))
+            if (IsFiredAndLive((c, q, v)))
             {
                 WaitFor(node.ViewChanges);
                 return;
@@ -2487,7 +2574,7 @@ internal sealed class ReplicaRequestTimeoutMatch(ReplicaCore node, Held<Request>
             }
 
             v = node.View;
-            if (IsFired((c, q, v)))
+            if (IsFiredAndLive((c, q, v)))
             {
                 WaitFor(node.ViewChanges);
                 return;
@@ -2581,7 +2668,7 @@ internal sealed class ReplicaNewViewTimeoutMatch(ReplicaCore node)
             }
 
             v = node.View;
-            if (IsFired(v))
+            if (IsFiredAndLive(v))
             {
                 WaitFor(node.ViewChanges);
                 return;

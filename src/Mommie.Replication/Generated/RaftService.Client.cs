@@ -76,6 +76,13 @@ internal sealed class ClientCore : NodeCore, IClient
         AcceptTransition = new(this, "Accept", 81);
         SubmitCalls.Opened = OnSubmitCalls;
         ReplyByRecord.Opened = OnReplyByRecord;
+        ReplyStatements.CollectWhen(
+            each => checked(each.Record.Stamp <= this.Completed || each.Record.Stamp < this.Issued),
+            keepsOwn: false
+        );
+        AcceptTransition.CollectWhen(
+            each => checked(each.Stamp <= this.Completed || each.Stamp < this.Issued)
+        );
         var state = base.DeclareState();
         state.AddVariable("issued", Formats.Int, () => this.Issued, value => this.Issued = value);
         state.AddVariable("completed", Formats.Int, () => this.Completed, value => this.Completed = value);

@@ -53,6 +53,9 @@ internal sealed class RaftServiceProgram : NodeProgram
         ];
 
     /// <inheritdoc/>
+    public override IReadOnlyList<string> MayGrow => [];
+
+    /// <inheritdoc/>
     public override IReadOnlyList<(string Name, IReadOnlyList<string> Constants)> OpaqueTypes =>
         [("Op", []), ("Result", []), ("AppState", [])];
 

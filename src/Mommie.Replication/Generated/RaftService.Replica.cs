@@ -309,6 +309,191 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         AppendStatements.Arrived = OnAppendStatements;
         InstallStatements.Arrived = OnInstallStatements;
         AppendedStatements.Arrived = OnAppendedStatements;
+        AliveStatements.CollectWhen(
+            each =>
+                checked(
+                    each.Record.Term < this.Term
+                        || (each.Record.Term <= this.Term
+                            && each.Record.N <= this.Seen.GetValueOrDefault(each.Issuer, 0L))
+                ),
+            keepsOwn: true
+        );
+        AppendStatements.CollectWhen(
+            each =>
+                checked(
+                    each.Record.Term < this.Term
+                        || (each.Record.Term <= this.Term && each.Record.Prev < this.Matched)
+                ),
+            keepsOwn: true
+        );
+        AppendedStatements.CollectWhen(
+            each =>
+                checked(
+                    each.Record.Term < this.Term
+                        || (each.Record.Term <= this.Term
+                            && each.Record.Index <= this.Acked.GetValueOrDefault(each.Issuer, 0L))
+                ),
+            keepsOwn: true
+        );
+        HeartbeatStatements.CollectWhen(
+            each =>
+                checked(
+                    each.Record.Term <= this.Term
+                        && (each.Record.Term < this.Term
+                            || (each.Record.Term <= this.Term && each.Record.N <= this.Beat))
+                ),
+            keepsOwn: true
+        );
+        InstallStatements.CollectWhen(
+            each =>
+                checked(
+                    each.Record.Term < this.Term
+                        || (each.Record.Term <= this.Term && each.Record.Index <= this.Matched)
+                ),
+            keepsOwn: true
+        );
+        PreVoteStatements.CollectWhen(
+            each =>
+                checked(
+                    each.Record.Round < this.Round
+                        || (each.Record.Round <= this.Round
+                            && this.Status != global::Mommie.Replication.Generated.Raft.Status.PreCandidate)
+                ),
+            keepsOwn: true
+        );
+        RequestStatements.CollectWhen(
+            each =>
+                checked(
+                    ((this.Settled.ContainsKey(each.Issuer)
+                                && each.Record.Stamp <= this.Settled[each.Issuer])
+                            || (this.Last.ContainsKey(each.Issuer) && each.Record.Stamp <= this.Last[each.Issuer]))
+                        && ((this.Settled.ContainsKey(each.Issuer)
+                                && each.Record.Stamp <= this.Settled[each.Issuer])
+                            || (this.Last.ContainsKey(each.Issuer) && each.Record.Stamp < this.Last[each.Issuer]))
+                        && (this.Settled.ContainsKey(each.Issuer)
+                            && each.Record.Stamp - 1L <= this.Settled[each.Issuer])
+                ),
+            keepsOwn: false
+        );
+        RequestPreVoteStatements.CollectWhen(
+            each =>
+                checked(this.Polled.ContainsKey(each.Issuer) && each.Record.Round <= this.Polled[each.Issuer]),
+            keepsOwn: true
+        );
+        RequestVoteStatements.CollectWhen(
+            each =>
+                checked(
+                    each.Record.Term <= this.Term
+                        && (each.Record.Term < this.Term || (each.Record.Term <= this.Term && this.Voted))
+                ),
+            keepsOwn: true
+        );
+        VoteStatements.CollectWhen(
+            each =>
+                checked(
+                    each.Record.Term < this.Term
+                        || (each.Record.Term <= this.Term
+                            && this.Status != global::Mommie.Replication.Generated.Raft.Status.Candidate)
+                ),
+            keepsOwn: true
+        );
+        TimeoutTransition.CollectWhen(
+            each =>
+                checked(
+                    each.Item1 < this.Term
+                        || (each.Item1 <= this.Term && each.Item2 < this.Beat)
+                        || each.Item3 < this.Round
+                )
+        );
+        GrantPreVoteTransition.CollectWhen(
+            each =>
+                checked(this.Polled.ContainsKey(each.Item1) && each.Item2.Round <= this.Polled[each.Item1])
+        );
+        CampaignTransition.CollectWhen(
+            each =>
+                checked(
+                    each.Round < this.Round
+                        || (each.Round <= this.Round
+                            && this.Status != global::Mommie.Replication.Generated.Raft.Status.PreCandidate)
+                )
+        );
+        GrantVoteTransition.CollectWhen(
+            each =>
+                checked(
+                    each.Item2.Term <= this.Term
+                        && (each.Item2.Term < this.Term || (each.Item2.Term <= this.Term && this.Voted))
+                )
+        );
+        LeadTransition.CollectWhen(
+            each =>
+                checked(
+                    each.Term < this.Term
+                        || (each.Term <= this.Term
+                            && this.Status != global::Mommie.Replication.Generated.Raft.Status.Candidate)
+                )
+        );
+        FollowTransition.CollectWhen(
+            each =>
+                checked(
+                    each.Item2.Term <= this.Term
+                        && (each.Item2.Term < this.Term
+                            || (each.Item2.Term <= this.Term && each.Item2.N <= this.Beat))
+                )
+        );
+        TrackTransition.CollectWhen(
+            each =>
+                checked(
+                    each.Item2.Term < this.Term
+                        || (each.Item2.Term <= this.Term
+                            && each.Item2.N <= this.Seen.GetValueOrDefault(each.Item1, 0L))
+                )
+        );
+        AssignTransition.CollectWhen(
+            each =>
+                checked(
+                    each.Item3 < this.Term
+                        || (this.Settled.ContainsKey(each.Item1) && each.Item2.Stamp <= this.Settled[each.Item1])
+                        || (this.Last.ContainsKey(each.Item1) && each.Item2.Stamp <= this.Last[each.Item1])
+                )
+        );
+        ReplicateTransition.CollectWhen(each => checked(each.Item1 < this.Term || each.Item3 < this.Base));
+        SendSnapshotTransition.CollectWhen(each => checked(each.Item1 < this.Term || each.Item3 < this.Base));
+        ExtendTransition.CollectWhen(
+            each =>
+                checked(
+                    each.Item2.Term < this.Term
+                        || (each.Item2.Term <= this.Term && each.Item2.Prev < this.Matched)
+                )
+        );
+        InstallSnapshotTransition.CollectWhen(
+            each =>
+                checked(
+                    each.Item2.Term < this.Term
+                        || (each.Item2.Term <= this.Term && each.Item2.Index <= this.Matched)
+                )
+        );
+        AdvanceTransition.CollectWhen(
+            each =>
+                checked(
+                    each.Item2.Term < this.Term
+                        || (each.Item2.Term <= this.Term
+                            && each.Item2.Index <= this.Acked.GetValueOrDefault(each.Item1, 0L))
+                )
+        );
+        CommitTransition.CollectWhen(each => checked(each <= this.Applied));
+        AnswerTransition.CollectWhen(
+            each =>
+                checked(
+                    (this.Settled.ContainsKey(each.Item1) && each.Item2.Stamp <= this.Settled[each.Item1])
+                        || (this.Last.ContainsKey(each.Item1) && each.Item2.Stamp < this.Last[each.Item1])
+                )
+        );
+        SettleTransition.CollectWhen(
+            each =>
+                checked(
+                    this.Settled.ContainsKey(each.Item1) && each.Item2.Stamp - 1L <= this.Settled[each.Item1]
+                )
+        );
         var state = base.DeclareState();
         state.AddVariable("term", Formats.Int, () => this.Term, value => this.Term = value);
         state.AddVariable("status", formats.Status, () => this.Status, value => this.Status = value);

@@ -160,6 +160,7 @@ public abstract partial class NodeCore
         ParkAll();
         ForgetDeadlines(declared);
         Resume(Now, counters);
+        Collector.Reset();
     }
 
     private void ClearMatches()

@@ -53,6 +53,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge
         Readers = new(this);
         Budgets = new(setting.BudgetPerIssuer);
         JoinQuotas = new(Budgets);
+        Collector = new(this);
         Setting = setting;
         durations = setting.Durations;
         Principals = new(setting.Principals);
@@ -69,7 +70,8 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge
     public IKnowledge Knowledge => this;
 
     /// <inheritdoc/>
-    public TimeSpan? NextDeadline => timers.TryPeek(out _, out var next) ? next.Item1 : null;
+    public TimeSpan? NextDeadline =>
+        timers.TryPeek(out _, out var next) && !(Collector.Deadline < next.Item1) ? next.Item1 : Collector.Deadline;
 
     /// <inheritdoc/>
     public IReadOnlyList<NodeCall> WaitingCalls => [.. calls.Values.SelectMany(c => c.Waiting)];
@@ -126,6 +128,10 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge
     internal Budgets Budgets { get; }
 
     internal JoinQuotas JoinQuotas { get; }
+
+    internal Collector Collector { get; }
+
+    internal bool IsInitialised => isInitialised;
 
     internal TimeSpan Now { get; private set; }
 
@@ -261,6 +267,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge
             Settle();
             if (!agenda.TryDequeue(out var match))
             {
+                Collector.Collect();
                 DropIdleTimers();
                 return false;
             }
@@ -269,6 +276,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge
             FireOne(match);
         }
 
+        Collector.Collect();
         return true;
     }
 
@@ -374,6 +382,8 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge
         }
     }
 
+    internal static bool HasNoValue(Exception e) => e is SpecificationException or ArithmeticException;
+
     /// <summary>Whether an exception says that a condition has no value; it is counted.</summary>
     internal bool IsMissing(Exception exception)
     {
@@ -416,6 +426,8 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge
     }
 
     internal void Then(Action effect) => effects.Add(effect);
+
+    internal void Release(WireStatement statement) => effects.Release(statement);
 
     internal void IsCut() => cuts++;
 
@@ -505,8 +517,6 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge
         durations.TryGetValue(name, out var duration)
             ? duration
             : throw new SettingException($"the deployment gives DURATION {name} no value");
-
-    private static bool HasNoValue(Exception e) => e is SpecificationException or ArithmeticException;
 
     // Fires the first enabled instance of a match whose body is defined.
     private void FireOne(Match match)
@@ -665,6 +675,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge
         }
 
         firings++;
+        Collector.NoteFiring();
         Witness?.Fired(
             new(Me, transition, line, match?.Bindings ?? [], before!, Values(), effects.Published!, effects.Outputs!)
         );

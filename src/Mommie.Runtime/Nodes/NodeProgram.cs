@@ -22,6 +22,12 @@ public abstract class NodeProgram
     public virtual IReadOnlyList<(string Name, IReadOnlyList<string> Constants)> OpaqueTypes => [];
 
     /// <summary>
+    /// The record types, variables and transitions for which <c>mommie generate --explain</c> finds no bound, as
+    /// <c>Role.Name</c>; null if the code was generated without that analysis.
+    /// </summary>
+    public virtual IReadOnlyList<string>? MayGrow => null;
+
+    /// <summary>
     /// Principals and constants as a MODEL, so that the reference semantics can look at a run: opaque types have the values that
     /// constants name, and one more.
     /// </summary>

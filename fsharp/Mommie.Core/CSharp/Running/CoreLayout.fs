@@ -2,7 +2,6 @@
 module internal Mommie.Core.CSharp.Running.CoreLayout
 
 open Mommie.Core.Model
-open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.CSharp
@@ -36,7 +35,7 @@ type Layout =
         Arrivals: Arrival list
     }
 
-/// The record types that a node asks for anywhere, and those of which it also asks what was not said.
+/// The record types that a node asks for anywhere.
 let private asked (n: Node) =
     let ofInit, ofTransitions = Polarity.ofNode n
     let looks = ofInit @ List.collect snd ofTransitions
@@ -49,15 +48,7 @@ let private asked (n: Node) =
             | Retire p -> [ p.Record ]
             | _ -> [])
 
-    let known = (looks |> List.map _.Pattern.Record) @ cited |> Set.ofList
-
-    let missed =
-        looks
-        |> List.filter (fun l -> l.Sense <> Polarity.Sense.Positive)
-        |> List.map _.Pattern.Record
-        |> Set.ofList
-
-    known, missed
+    (looks |> List.map _.Pattern.Record) @ cited |> Set.ofList
 
 let private published (n: Node) =
     Walk.nodeStatements n
@@ -67,29 +58,8 @@ let private published (n: Node) =
         | _ -> None)
     |> Set.ofList
 
-/// The role that is a subset of no other, and of which this one is a subset.
-let rec private rootRole (program: Program) (role: string) : string =
-    match program.Roles |> List.tryFind (fun r -> r.Name = role) with
-    | Some { Parent = Some parent } -> rootRole program parent
-    | _ -> role
-
 /// Whether a pattern can match a statement that the node issued, and of which it is neither verifier nor auditor.
 let private mayMatchOwn (program: Program) (n: Node) (p: Pattern) : bool =
-    let mayBeMe (e: Expr) : bool =
-        match e.Type with
-        | TRole role
-        | TSet(TRole role) -> rootRole program role = rootRole program n.Role
-        | _ -> true
-
-    let issuerFits =
-        match p.Issuer with
-        | AnyIssuer -> true
-        | ThePrincipal e
-        | OneOf(_, e)
-        | AtLeast(_, e, _)
-        | ExactlyMany(_, e, _)
-        | AllOf e -> mayBeMe e
-
     let auditorFits =
         match p.Auditor with
         | UniversallyAuditable
@@ -97,7 +67,9 @@ let private mayMatchOwn (program: Program) (n: Node) (p: Pattern) : bool =
         | NoAuditor
         | AllAuditors _ -> true
 
-    p.Verifier = AnyVerifier && issuerFits && auditorFits
+    p.Verifier = AnyVerifier
+    && Growth.Retirement.admitsOwn program n p
+    && auditorFits
 
 let private retiredOwn (program: Program) (n: Node) : Set<string> =
     Walk.nodeStatements n
@@ -110,7 +82,7 @@ let private retiredOwn (program: Program) (n: Node) : Set<string> =
 
 /// The layout of a node whose transitions have been translated into `store` and `arrivals`.
 let layoutOf (cx: Context) (n: Node) (store: Store) (arrivals: Arrival list) : Layout =
-    let queried, negated = asked n
+    let queried = asked n
     let stored = Set.union queried (published n)
 
     {
@@ -120,7 +92,7 @@ let layoutOf (cx: Context) (n: Node) (store: Store) (arrivals: Arrival list) : L
             |> List.indexed
             |> List.filter (fun (_, r) -> stored.Contains r.Name)
         Queried = queried
-        Negated = negated
+        Negated = Growth.Retirement.negated n
         RetiredOwn = retiredOwn cx.Program n
         Queues = n.Inputs |> List.map (fun i -> i, store.Calls i.Name)
         Arrivals = arrivals

@@ -21,6 +21,7 @@ let private matchClass
     (n: Node)
     (store: Store)
     (env: Env)
+    (rules: Growth.Deadness.Rules)
     (isByHand: bool)
     (t: Transition)
     : CsDeclaration =
@@ -45,6 +46,7 @@ let private matchClass
                 Do(Word "node.CannotUndo()")
                 Do(call (Member(Word "node", bodyOf cx n t)) "Run" (Word assertions :: Word "node" :: args))
             ]
+            |> Collection.guarded cx n rules t
         else
             List.collect (Statements.statement env ghosts) t.Body
 
@@ -99,7 +101,12 @@ let private triggers (cx: Context) (n: Node) (store: Store) (here: Env) : Arriva
 
 /// The classes of a node that runs: its core, and one for the matches of each transition. Where `isByHand` says so, the body of a
 /// transition is hand-written, with the assertions around it.
-let declarations (cx: Context) (n: Node) (isByHand: Transition -> bool) : CsDeclaration list =
+let internal declarations
+    (cx: Context)
+    (n: Node)
+    (isByHand: Transition -> bool)
+    (rules: Growth.Deadness.Rules)
+    : CsDeclaration list =
     // Names are allocated on first use, so the order of these steps decides which of two colliding names is changed.
     // The program's own names come first and keep their spelling.
     for v in Bodies.variables n do
@@ -115,7 +122,8 @@ let declarations (cx: Context) (n: Node) (isByHand: Transition -> bool) : CsDecl
     let byHand = n.Transitions |> List.filter isByHand
 
     let matches =
-        n.Transitions |> List.map (fun t -> matchClass cx n store env (isByHand t) t)
+        n.Transitions
+        |> List.map (fun t -> matchClass cx n store env rules (isByHand t) t)
 
     let arrivals, starters = triggers cx n store here
     let saved = cx.OwnName(n.Role, "saved", "Saved")
@@ -123,6 +131,7 @@ let declarations (cx: Context) (n: Node) (isByHand: Transition -> bool) : CsDecl
 
     let constructor =
         CoreMembers.constructorBody cx n layout
+        @ Collection.declarations cx n rules
         @ Snapshots.declarations cx n layout (not byHand.IsEmpty)
 
     let applicationState = CoreMembers.applicationState cx n

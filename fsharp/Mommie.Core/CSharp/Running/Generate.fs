@@ -3,6 +3,7 @@ module Mommie.Core.CSharp.Running.Generate
 
 open Mommie.Core.Text
 open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics.Growth
 open Mommie.Core.CSharp
 open Mommie.Core.CSharp.Tree
 open Mommie.Core.CSharp.Context
@@ -23,6 +24,17 @@ type Options =
         /// whether the run is simulated: then ghost variables are kept, and a class sees whether the INVARIANTs hold
         Simulates: bool
     }
+
+let private isWrittenByHand (playsBodies: bool) (byHand: string list) (n: Node) (t: Transition) : bool =
+    (t.BodyProgram.IsSome && not playsBodies)
+    || List.contains (n.Role + "." + t.Name) byHand
+
+let private analyse (p: Program) (isByHand: Node -> Transition -> bool) : Stability.Firings list =
+    [ for n in p.Nodes -> Stability.Firings(Inlining.Inliner(p, n), isByHand n) ]
+
+/// What is bounded, and what may grow, in generated nodes. `byHand` is as in `Options`.
+let growth (byHand: string list) (p: Program) : Report.Finding list =
+    Report.findings p (analyse p (isWrittenByHand false byHand))
 
 /// The files by name, ready to write, and warnings (MOM5105); line ends are `\n`. Errors: MOM5101, something cannot run at a node; MOM5102,
 /// the namespace is none.
@@ -46,9 +58,8 @@ let files (options: Options) (p: Program) : Result<(string * string) list * Diag
 
     cx.Errors.AddRange(List.collect EndlessLoops.errors p.Nodes)
 
-    let isByHand (n: Node) (t: Transition) =
-        (t.BodyProgram.IsSome && not options.PlaysBodies)
-        || List.contains (n.Role + "." + t.Name) options.ByHand
+    let isByHand = isWrittenByHand options.PlaysBodies options.ByHand
+    let analyses = analyse p isByHand
 
     let anyByHand =
         p.Nodes |> List.exists (fun n -> List.exists (isByHand n) n.Transitions)
@@ -60,16 +71,24 @@ let files (options: Options) (p: Program) : Result<(string * string) list * Diag
     let functions = Declarations.functions cx
 
     let nodes =
-        p.Nodes
-        |> List.map (fun n ->
+        List.zip p.Nodes analyses
+        |> List.map (fun (n, analysis) ->
             Names.pascal n.Role,
             [ Nodes.interfaceDeclaration cx n; Nodes.stateDeclaration cx n ]
             @ Declarations.nodeFunctions cx n
-            @ Cores.declarations cx n (isByHand n))
+            @ Cores.declarations cx n (isByHand n) (Deadness.rules analysis))
 
     let formats = Formats.declarations cx
     let standIn = StandIns.declarations cx
-    let program = Programs.declaration cx options.Hash
+
+    let mayGrow =
+        [
+            for f in Report.findings p analyses do
+                if f.Verdict.IsMayGrow then
+                    f.Role + "." + f.Name
+        ]
+
+    let program = Programs.declaration cx options.Hash mayGrow
     let traced = Programs.tracedExterns cx
 
     let judge = if options.Simulates then [ Judges.declaration cx ] else []

@@ -157,7 +157,7 @@ let rec private search (m: MatchClass) (before: Reads) (isInside: bool) (steps: 
                 Assign(Word(cx.Local b.Name), value)
                 if isKnown then
                     If(
-                        Invoke(Word "IsFired", [], [ m.Instance ]),
+                        Invoke(Word "IsFiredAndLive", [], [ m.Instance ]),
                         waitFor m reads step.Groups @ [ Do(Word "return") ],
                         []
                     )

@@ -42,7 +42,7 @@ let tracedExterns (cx: Context) : CsDeclaration list =
             }
     ]
 
-let declaration (cx: Context) (hash: string) : CsDeclaration =
+let declaration (cx: Context) (hash: string) (mayGrow: string list) : CsDeclaration =
     let p = cx.Program
     let hasExterns = not (List.isEmpty p.Externs)
     let hasOpaque = not (List.isEmpty p.OpaqueTypes)
@@ -125,6 +125,7 @@ let declaration (cx: Context) (hash: string) : CsDeclaration =
                     + Printer.printExpr 8 (CollectionOf(p.Nodes |> List.map (role >> One)))
                     + ";"
                 )
+                Arrow([ "<inheritdoc/>" ], "public override " + list "string" + " MayGrow", texts mayGrow)
                 if hasOpaque then
                     Arrow(
                         [ "<inheritdoc/>" ],

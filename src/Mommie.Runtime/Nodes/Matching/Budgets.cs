@@ -18,6 +18,9 @@ internal sealed class Budgets(long limit)
 
     internal IReadOnlyDictionary<Principal, long> Charges => charges;
 
+    /// <summary>Whether somebody has used over a quarter of the quota since <see cref="Reassess"/>.</summary>
+    internal bool IsUnderPressure { get; private set; }
+
     internal static long Cost(WireStatement statement) => statement.Record.Length + Overhead;
 
     internal bool HasRoom(Principal payer, WireStatement statement) =>
@@ -25,7 +28,11 @@ internal sealed class Budgets(long limit)
 
     /// <summary>Adds to a principal's usage; a negative amount is a refund.</summary>
     internal void Charge(Principal payer, long bytes) =>
-        CollectionsMarshal.GetValueRefOrAddDefault(charges, payer, out _) += bytes;
+        IsUnderPressure |= IsHigh(CollectionsMarshal.GetValueRefOrAddDefault(charges, payer, out _) += bytes);
+
+    internal void Reassess() => IsUnderPressure = charges.Values.Any(IsHigh);
 
     internal void Clear() => charges.Clear();
+
+    private bool IsHigh(long usage) => usage > Limit / 4;
 }

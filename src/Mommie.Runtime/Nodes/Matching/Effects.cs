@@ -54,6 +54,9 @@ internal sealed class Effects(INodeHost host)
             }
         });
 
+    /// <summary>Frees the evidence for a statement of another node, between firings.</summary>
+    internal void Release(WireStatement statement) => host.Retire(statement);
+
     internal void Carry()
     {
         // A statement taken in only makes matches: no effect adds another.

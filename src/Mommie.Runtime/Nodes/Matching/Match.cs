@@ -191,6 +191,11 @@ public abstract class Match<TInstance>(Transition<TInstance> transition) : Match
     /// <returns>Whether it has.</returns>
     protected bool IsFired(TInstance instance) => transition.Fired.Contains(instance);
 
+    /// <summary>As <see cref="IsFired"/>, but with the same answer before and after a dead instance is collected.</summary>
+    /// <param name="instance">The instance.</param>
+    /// <returns>Whether it has fired and is not dead.</returns>
+    protected bool IsFiredAndLive(TInstance instance) => IsFired(instance) && !transition.IsDead(instance);
+
     /// <summary>Says that an instance is enabled.</summary>
     /// <param name="instance">The instance.</param>
     /// <returns>Whether it fires now, so that nothing else has to be looked for.</returns>

@@ -56,7 +56,7 @@ public abstract class StatementTable
 /// <summary>The statements of one record type that a node holds.</summary>
 /// <typeparam name="TRecord">The emitted type of the records.</typeparam>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class StatementTable<TRecord> : StatementTable
+public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     where TRecord : class, IRecord
 {
     private const int RecentRecords = 256;
@@ -78,6 +78,8 @@ public sealed class StatementTable<TRecord> : StatementTable
     private readonly int number;
     private readonly Format<TRecord> format;
     private (WireStatement? Statement, TRecord Record)[]? recent;
+    private Func<Said<TRecord>, bool>? isDead;
+    private bool keepsOwn;
 
     /// <summary>Makes an empty table.</summary>
     /// <param name="core">The node.</param>
@@ -111,11 +113,35 @@ public sealed class StatementTable<TRecord> : StatementTable
     /// <summary>Every statement held, in arrival order; in the order of its hash table for the replay of an old log.</summary>
     public IReadOnlyCollection<Held<TRecord>> All => core.ReplaysFormat2 ? statements.Values : ordered;
 
+    int ICollectable.Count => statements.Count;
+
     internal override int Count => statements.Count + invisible.Count;
 
     internal override IEnumerable<IHeldStatement> Entries => statements.Values.Concat(invisible.Values);
 
     internal override IEnumerable<Statement> Statements => All.Select(StatementOf);
+
+    /// <summary>Lets the node drop statements, and refuse them when they arrive.</summary>
+    /// <param name="isDead">Whether no trigger, KNOWN or citation can ever use a statement again.</param>
+    /// <param name="keepsOwn">Whether the node's own must stay for a RETIRE, which ends their delivery.</param>
+    public void CollectWhen(Func<Said<TRecord>, bool> isDead, bool keepsOwn)
+    {
+        (this.isDead, this.keepsOwn) = (isDead, keepsOwn);
+        core.Collector.Register(this);
+    }
+
+    void ICollectable.Sweep()
+    {
+        foreach (var held in ordered.Where(s => !AwaitsRetire(s) && IsDead(s)).ToList())
+        {
+            Remove(held);
+            Evict(held);
+            if (held.Issuer != core.Me)
+            {
+                core.Release(held.Wire);
+            }
+        }
+    }
 
     /// <summary>Groups the statements by a part of their records.</summary>
     /// <typeparam name="TPart">The part.</typeparam>
@@ -260,10 +286,8 @@ public sealed class StatementTable<TRecord> : StatementTable
         {
             if (cited && held.IsRetired)
             {
-                held.IsRetired = false;
-                retireIndices.Add(held);
                 core.Witness?.Held(core.Me, StatementOf(held));
-                Arrived?.Invoke(held);
+                Revive(held);
                 return Intake.Held;
             }
 
@@ -290,13 +314,20 @@ public sealed class StatementTable<TRecord> : StatementTable
             return Intake.NotNeeded;
         }
 
+        var isDeadOnArrival = IsDead(held);
+        if (isDeadOnArrival && core.Collector.Collects)
+        {
+            // A host retires what is not needed. That would end the delivery of an own statement that a peer has cited.
+            return held.Issuer == core.Me ? Intake.Known : Intake.NotNeeded;
+        }
+
         if (!core.Budgets.HasRoom(payer, statement))
         {
             return Intake.OverBudget;
         }
 
         core.Witness?.Held(core.Me, StatementOf(held));
-        Add(held);
+        Add(held, wakes: !isDeadOnArrival);
         return Intake.Held;
     }
 
@@ -305,8 +336,13 @@ public sealed class StatementTable<TRecord> : StatementTable
 
     internal override void TakeOwn(WireStatement statement, IRecord record)
     {
-        if (IsWriteOnly || statements.ContainsKey(statement))
+        if (statements.TryGetValue(statement, out var known) || IsWriteOnly)
         {
+            if (known is { IsRetired: true } && !core.ReplaysFormat2)
+            {
+                Revive(known);
+            }
+
             return;
         }
 
@@ -322,7 +358,7 @@ public sealed class StatementTable<TRecord> : StatementTable
             core.Witness?.Held(core.Me, StatementOf(held));
         }
 
-        Add(held);
+        Add(held, wakes: !IsDead(held));
     }
 
     internal override IHeldStatement? Load(WireStatement statement, Principal? payer, bool isRetired) =>
@@ -353,7 +389,7 @@ public sealed class StatementTable<TRecord> : StatementTable
         held.ChargedJoins = null;
         if (held.Said.IsVisibleTo(core.Me))
         {
-            Add(held);
+            Add(held, wakes: true);
         }
         else
         {
@@ -391,8 +427,10 @@ public sealed class StatementTable<TRecord> : StatementTable
         }
     }
 
-    private void Add(Held<TRecord> held)
+    // A dead statement wakes no match, so that the firing order does not depend on whether it is still held.
+    private void Add(Held<TRecord> held, bool wakes)
     {
+        core.Collector.NoteHeld(held.Wire);
         statements.Add(held.Wire, held);
         ordered.Add(held);
         held.Arrival = core.NextArrival();
@@ -408,9 +446,24 @@ public sealed class StatementTable<TRecord> : StatementTable
             followers[i].Add(held);
         }
 
-        Changes.Changed();
+        if (wakes)
+        {
+            Changes.Changed();
+        }
+
         Arrived?.Invoke(held);
     }
+
+    private void Revive(Held<TRecord> held)
+    {
+        held.IsRetired = false;
+        retireIndices.Add(held);
+        Arrived?.Invoke(held);
+    }
+
+    private bool IsDead(Held<TRecord> held) => isDead is not null && core.Collector.IsDead(isDead, held.Said);
+
+    private bool AwaitsRetire(Held<TRecord> held) => keepsOwn && held.Issuer == core.Me && !held.IsRetired;
 
     private void AddInvisible(Held<TRecord> held)
     {
@@ -445,7 +498,15 @@ public sealed class StatementTable<TRecord> : StatementTable
         statement.IsRetired = true;
         retireIndices.Remove(statement);
         core.JoinQuotas.Refund(statement);
-        if (!invisible.Remove(statement.Wire) && !KeepsRetired && statements.Remove(statement.Wire))
+        if (!invisible.Remove(statement.Wire) && !KeepsRetired)
+        {
+            Evict(statement);
+        }
+    }
+
+    private void Evict(Held<TRecord> statement)
+    {
+        if (statements.Remove(statement.Wire))
         {
             ordered.Remove(statement);
             Charge(statement, -Budgets.Cost(statement.Wire));

@@ -40,9 +40,14 @@ public abstract class TransitionState
 /// <param name="isDelayed">Whether it has to be enabled for a time before it fires.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Transition<TInstance>(NodeCore core, string name, int line, bool isDelayed = false)
-    : TransitionState(core, name, line, isDelayed)
+    : TransitionState(core, name, line, isDelayed),
+        ICollectable
     where TInstance : notnull
 {
+    private Func<TInstance, bool>? isDead;
+
+    int ICollectable.Count => Fired.Count;
+
     internal HashSet<TInstance> Fired { get; } = [];
 
     /// <summary>The instances of the match being fired that were undone in the present state; null if there are none.</summary>
@@ -50,6 +55,25 @@ public sealed class Transition<TInstance>(NodeCore core, string name, int line, 
 
     /// <summary>While matches are being rebuilt: the deadlines that their instances had. Otherwise null.</summary>
     internal Dictionary<TInstance, TimeSpan>? Deadlines { get; private set; }
+
+    /// <summary>Lets the node forget fired instances.</summary>
+    /// <param name="isDead">Whether an instance can never be enabled again.</param>
+    public void CollectWhen(Func<TInstance, bool> isDead)
+    {
+        this.isDead = isDead;
+        Core.Collector.Register(this);
+    }
+
+    void ICollectable.Sweep()
+    {
+        Fired.RemoveWhere(IsDead);
+        if (Fired.Capacity > 1024 + (8 * Fired.Count))
+        {
+            Fired.TrimExcess();
+        }
+    }
+
+    internal bool IsDead(TInstance instance) => Core.Collector.IsDead(isDead, instance);
 
     // Several matches may share an instance. It fires at the earliest of their deadlines.
     internal void KeepDeadline(TInstance instance, TimeSpan due)
