@@ -4,6 +4,7 @@ using Mommie.Api;
 using Mommie.Cluster.Processes;
 using Mommie.Cluster.Programs;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Hosting.Observing;
 using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
@@ -33,6 +34,8 @@ internal sealed class NodeService(ServiceEnvironment environment, ServiceOptions
             var logger = new NodeLog(environment.Error, ServiceManager.HasJournal(environment));
             // The log is locked first, so a second process touches nothing of the first.
             await using var node = await CreateAsync(loaded, logger);
+            if (GrowthSummary.Of(loaded.Program) is { } growth)
+                ServiceLog.Growth(logger, node.Self, growth);
             return (await ServeAsync(node, logger) ? ExitCode.Ok : ExitCode.Refuted, null);
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)

@@ -27,4 +27,7 @@ internal static partial class ServiceLog
 
     [LoggerMessage(54, LogLevel.Warning, "{Node} holds {Count} OUTPUTs that no caller has read, and drops the oldest")]
     public static partial void OutputsDropped(ILogger logger, Principal node, int count);
+
+    [LoggerMessage(59, LogLevel.Information, "{Node}: {Summary}")]
+    public static partial void Growth(ILogger logger, Principal node, string summary);
 }

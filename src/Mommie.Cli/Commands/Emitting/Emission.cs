@@ -11,15 +11,18 @@ internal static class Emission
     {
         var code = ExitCodes.Of(emitted.Diagnostics);
         if (code == ExitCode.Ok)
-        {
-            foreach (var file in emitted.Files)
-            {
-                var path = Path.Combine(directory, file.Name);
-                renderer.Line(session.Files.Write(path, file.Text) ? $"wrote {path}" : $"unchanged {path}");
-            }
-        }
-
+            WriteFiles(session, renderer, emitted, directory);
         renderer.Diagnostics(emitted.Diagnostics, code);
         return code;
+    }
+
+    /// <summary>Writes the files, and says which ones.</summary>
+    internal static void WriteFiles(Session session, IRenderer renderer, EmitReport emitted, string directory)
+    {
+        foreach (var file in emitted.Files)
+        {
+            var path = Path.Combine(directory, file.Name);
+            renderer.Line(session.Files.Write(path, file.Text) ? $"wrote {path}" : $"unchanged {path}");
+        }
     }
 }

@@ -12,6 +12,12 @@ internal static class GenerateCommand
     {
         var program = Arguments.Program();
         var output = Arguments.Output();
+        output.Required = false;
+        output.Description += " (required without --explain)";
+        var explain = new Option<bool>("--explain")
+        {
+            Description = "List what is bounded in each node's memory and what may grow",
+        };
         var space = Arguments.Namespace();
         var byHand = new Option<string[]>("--by-hand")
         {
@@ -26,18 +32,36 @@ internal static class GenerateCommand
             output,
             space,
             byHand,
+            explain,
         };
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(output) is null && result.GetResult(explain) is null or { Implicit: true })
+                result.AddError("Option '--output' is required.");
+        });
         command.SetAction(parse =>
             session.Run(
                 parse,
                 renderer =>
                 {
                     var source = session.Files.Read(parse.GetRequiredValue(program));
-                    Files.ExpectWritableDirectory(parse.GetRequiredValue(output));
+                    var (directory, transitions) = (parse.GetValue(output), parse.GetRequiredValue(byHand));
+                    if (directory is not null)
+                        Files.ExpectWritableDirectory(directory);
                     var generated = session.Compute(() =>
-                        NodeGenerator.Generate(source, parse.GetValue(space), parse.GetRequiredValue(byHand))
+                        NodeGenerator.Generate(source, parse.GetValue(space), transitions)
                     );
-                    return Emission.Write(session, renderer, generated, parse.GetRequiredValue(output));
+                    var code = ExitCodes.Of(generated.Diagnostics);
+                    if (code == ExitCode.Ok && directory is not null)
+                        Emission.WriteFiles(session, renderer, generated, directory);
+                    if (code == ExitCode.Ok && parse.GetValue(explain))
+                        renderer.Growth(
+                            session.Compute(() => NodeGenerator.ExplainGrowth(source, transitions)),
+                            generated.Diagnostics
+                        );
+                    else
+                        renderer.Diagnostics(generated.Diagnostics, code);
+                    return code;
                 }
             )
         );

@@ -62,7 +62,7 @@ internal static class RunCommand
             {
                 Mechanisms = preparation.Mechanisms,
             },
-            new Dialogue(terminal.Input, terminal.ShowsProgress ? terminal.Error : TextWriter.Null, Say),
+            new Dialogue(terminal.Input, terminal.ShowsProgress ? terminal.Error : TextWriter.Null, Say, Note),
             typeof(Program).Assembly.Location
         );
         var (prepared, report) = runner.Run(program, deployment, preparation, scratch.Path);
@@ -79,6 +79,12 @@ internal static class RunCommand
         if (options.Traces is { } traces)
             renderer.Line($"wrote the trace of each node into {traces}");
         return report.Code;
+
+        void Note(string text)
+        {
+            progress.Hide();
+            terminal.Error.WriteLine(text);
+        }
 
         // Nodes speak at any time.
         void Say(string text)

@@ -47,6 +47,9 @@ internal interface IRenderer
     /// <param name="code">How the command is going to end.</param>
     void Mechanisms(MechanismTable table, ExitCode code);
 
+    /// <summary>What <c>generate --explain</c> found, with the program's warnings.</summary>
+    void Growth(IReadOnlyList<GrowthFinding> findings, IReadOnlyList<Diagnostic> diagnostics);
+
     /// <summary>What <c>doctor</c> found.</summary>
     void Health(HealthReport report);
 

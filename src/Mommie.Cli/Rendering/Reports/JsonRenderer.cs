@@ -111,6 +111,29 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
     }
 
     /// <inheritdoc/>
+    public void Growth(IReadOnlyList<GrowthFinding> findings, IReadOnlyList<Diagnostic> diagnostics) =>
+        Write(json =>
+        {
+            json.WriteString("verdict", VerdictOf(ExitCode.Ok));
+            WriteDiagnostics(json, diagnostics);
+            List(
+                json,
+                "growth",
+                findings,
+                finding =>
+                {
+                    json.WriteString("node", finding.Node);
+                    json.WriteString("kind", finding.Kind);
+                    json.WriteString("name", finding.Name);
+                    WriteSpan(json, finding.Span);
+                    json.WriteBoolean("bounded", finding.IsBounded);
+                    json.WriteString("reason", finding.Reason);
+                    json.WriteString("mend", finding.Fix);
+                }
+            );
+        });
+
+    /// <inheritdoc/>
     public void Health(HealthReport report) =>
         Write(json =>
         {

@@ -65,6 +65,16 @@ internal sealed class MSBuildRenderer(TextWriter output) : IRenderer
     }
 
     /// <inheritdoc/>
+    public void Growth(IReadOnlyList<GrowthFinding> findings, IReadOnlyList<Diagnostic> diagnostics)
+    {
+        foreach (var f in findings)
+            output.WriteLine(
+                $"{Words.Place(f.Span)}: info : {f.Node}.{f.Name}: {$"{GrowthText.Verdict(f)}. {f.Fix}".TrimEnd()}"
+            );
+        Diagnostics(diagnostics, ExitCode.Ok);
+    }
+
+    /// <inheritdoc/>
     public void Health(HealthReport report) => Diagnostics(report.Diagnostics, report.Code);
 
     /// <inheritdoc/>

@@ -47,6 +47,10 @@ internal sealed class SarifRenderer(TextWriter output) : IRenderer
     public void Mechanisms(MechanismTable table, ExitCode code) => Diagnostics(table.Diagnostics, code);
 
     /// <inheritdoc/>
+    public void Growth(IReadOnlyList<GrowthFinding> findings, IReadOnlyList<Diagnostic> diagnostics) =>
+        Diagnostics(diagnostics, ExitCode.Ok);
+
+    /// <inheritdoc/>
     public void Health(HealthReport report) => Diagnostics(report.Diagnostics, report.Code);
 
     private void Write(IReadOnlyList<Finding> findings, ExitCode code, IReadOnlyList<Explanation>? rules = null)

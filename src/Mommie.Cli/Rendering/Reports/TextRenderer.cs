@@ -152,6 +152,13 @@ internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
     }
 
     /// <inheritdoc/>
+    public void Growth(IReadOnlyList<GrowthFinding> findings, IReadOnlyList<Diagnostic> diagnostics)
+    {
+        Diagnostics(diagnostics, ExitCode.Ok);
+        GrowthText.Write(output, style, findings);
+    }
+
+    /// <inheritdoc/>
     public void Health(HealthReport report)
     {
         var width = report.Items.Max(item => item.Name.Length);

@@ -28,6 +28,7 @@ public sealed class RunTests
             PrimaryBackup("--clients", "3", "--requests", "300", "--call", "submit a#", "--format", "json")
         );
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
+        Assert.Contains("memory may grow: Client.Reply, Client.accepted, Client.Accept and 4 more;", run.Error);
         using var json = JsonDocument.Parse(run.Output);
         var report = json.RootElement;
         Assert.Equal(300, report.GetProperty("requests").GetInt64());

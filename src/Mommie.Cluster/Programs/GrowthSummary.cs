@@ -1,0 +1,21 @@
+using Mommie.Runtime.Nodes;
+
+namespace Mommie.Cluster.Programs;
+
+/// <summary>The line in which <c>run</c> and <c>node</c> say what may grow.</summary>
+internal static class GrowthSummary
+{
+    private const int MaxNames = 3;
+
+    /// <summary>Null if the code was generated without the analysis.</summary>
+    internal static string? Of(NodeProgram program) =>
+        program.MayGrow switch
+        {
+            null => null,
+            [] => "memory is bounded; `mommie generate --explain` says by what",
+            var names => $"memory may grow: {Listed(names)}; `mommie generate --explain` says why",
+        };
+
+    private static string Listed(IReadOnlyList<string> names) =>
+        string.Join(", ", names.Take(MaxNames)) + (names.Count > MaxNames ? $" and {names.Count - MaxNames} more" : "");
+}
