@@ -457,7 +457,8 @@ internal sealed class ReplicaCore : NodeCore, IReplica
                     each.Item3 < this.View
                         || (this.Last.ContainsKey(each.Item1) && each.Item2.Stamp <= this.Last[each.Item1])
                         || (each.Item3 <= this.View
-                            && each.Item2.Stamp <= this.Queued.GetValueOrDefault(each.Item1, 0L))
+                            && this.Queued.ContainsKey(each.Item1)
+                            && each.Item2.Stamp <= this.Queued[each.Item1])
                 )
         );
         ProposeTransition.CollectWhen(each => checked(each < this.Votes));
