@@ -1,0 +1,99 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Net;
+
+namespace KeyValueStore.Tests.Linearizability;
+
+/// <summary>HTTP clients that record what they see.</summary>
+internal sealed class Workload(Uri store) : IDisposable
+{
+    private const int ContendedKeys = 8;
+
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
+
+    private readonly HttpClient http = new() { BaseAddress = store, Timeout = TimeSpan.FromSeconds(10) };
+    private readonly ConcurrentQueue<Operation> history = new();
+    private long values;
+    private long answered;
+
+    public IReadOnlyCollection<Operation> History => history;
+
+    public long Answered => Interlocked.Read(ref answered);
+
+    /// <summary>
+    /// Reads and writes a few contended keys. One call in twenty writes a key of its own, whose loss no later write can hide.
+    /// </summary>
+    public async Task RunClientAsync(int seed, CancellationToken stop)
+    {
+        var random = new Random(seed);
+        while (!stop.IsCancellationRequested)
+        {
+            var key = $"key{random.Next(ContendedKeys)}";
+            var value = $"value{Interlocked.Increment(ref values)}";
+            await (
+                random.Next(20) switch
+                {
+                    0 => WriteAsync(value, value),
+                    < 10 => WriteAsync(key, value),
+                    _ => TryReadAsync(key),
+                }
+            );
+            await Task.Delay(Pause * random.NextDouble(), CancellationToken.None);
+        }
+    }
+
+    public Task ReadEveryKeyAsync(CancellationToken cancellation) =>
+        Parallel.ForEachAsync(
+            history.Select(o => o.Key).Distinct().ToList(),
+            new ParallelOptions { MaxDegreeOfParallelism = 64, CancellationToken = cancellation },
+            async (key, token) =>
+            {
+                while (!await TryReadAsync(key))
+                    await Task.Delay(Pause, token);
+            }
+        );
+
+    public void Dispose() => http.Dispose();
+
+    private async Task WriteAsync(string key, string value)
+    {
+        var start = Stopwatch.GetTimestamp();
+        var isStored = await SendAsync(new(HttpMethod.Put, key) { Content = new StringContent(value) }) is not null;
+        history.Enqueue(new(key, IsWrite: true, value, start, isStored ? Stopwatch.GetTimestamp() : Operation.Unknown));
+    }
+
+    private async Task<bool> TryReadAsync(string key)
+    {
+        var start = Stopwatch.GetTimestamp();
+        if (await SendAsync(new(HttpMethod.Get, key)) is not var (status, body))
+            return false;
+        var value = status == HttpStatusCode.OK ? body.TrimEnd('\n') : null;
+        history.Enqueue(new(key, IsWrite: false, value, start, Stopwatch.GetTimestamp()));
+        return true;
+    }
+
+    // Null if the outcome is unknown.
+    private async Task<(HttpStatusCode Status, string Body)?> SendAsync(HttpRequestMessage request)
+    {
+        try
+        {
+            using var response = await http.SendAsync(request);
+            if (response.StatusCode is HttpStatusCode.OK or HttpStatusCode.NotFound)
+            {
+                Interlocked.Increment(ref answered);
+                return (response.StatusCode, await response.Content.ReadAsStringAsync());
+            }
+        }
+        catch (Exception e) when (e is HttpRequestException or TaskCanceledException)
+        {
+            // The gateway is down or stopped.
+        }
+        finally
+        {
+            request.Dispose();
+        }
+
+        await Task.Delay(10 * Pause);
+        return null;
+    }
+}

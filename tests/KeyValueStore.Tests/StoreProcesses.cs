@@ -1,0 +1,165 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Net;
+using System.Net.Sockets;
+using System.Text.Json.Nodes;
+using Mommie.Hosting.Tests.Connections;
+using Xunit;
+
+namespace KeyValueStore.Tests;
+
+/// <summary>The store's replicas and gateway as processes with default settings.</summary>
+internal sealed class StoreProcesses : IDisposable
+{
+    public const string Gateway = "gateway";
+
+    private readonly string root = Directory.CreateTempSubdirectory("mommie-store-").FullName;
+    private readonly Dictionary<string, Process> running = [];
+    private readonly Dictionary<string, int> ports = [];
+    private readonly List<FaultyProxy> proxies = [];
+    private readonly List<string> log = [];
+    private volatile Func<string, string, bool> isCut = (_, _) => false;
+
+    /// <summary>Makes keys and starts all processes. If it can be partitioned, each link passes through its own proxy.</summary>
+    public StoreProcesses(string protocol, bool canPartition)
+    {
+        using (var keys = Spawn("keys", "keys", "--protocol", protocol, "--keys", Keys))
+        {
+            keys.WaitForExit();
+            Assert.True(keys.ExitCode == 0, Log);
+        }
+
+        Replicas = [.. Directory.GetDirectories(Keys, "r*").Select(d => Path.GetFileName(d)).Order()];
+        foreach (var name in All)
+            ports[name] = UnusedPort();
+        foreach (var directory in Directory.GetDirectories(Keys))
+            AssignAddresses(directory, canPartition);
+        foreach (var name in All)
+            Start(name);
+    }
+
+    public IReadOnlyList<string> Replicas { get; }
+
+    public IReadOnlyList<string> All => [.. Replicas, Gateway];
+
+    public Uri Url => new($"http://127.0.0.1:{ports[Gateway]}");
+
+    /// <summary>The processes that ended without being killed.</summary>
+    public IEnumerable<string> Exited => running.Where(p => p.Value.HasExited).Select(p => p.Key);
+
+    /// <summary>The last lines that the processes have written.</summary>
+    public string Log
+    {
+        get
+        {
+            lock (log)
+                return string.Join('\n', log.TakeLast(60));
+        }
+    }
+
+    public string Keys => Path.Combine(root, "keys");
+
+    public void Start(string name) =>
+        running[name] =
+            name == Gateway
+                ? Spawn(name, "gateway", "--keys", Keys, "--http", Url.ToString())
+                : Spawn(name, "replica", name, "--keys", Keys);
+
+    /// <summary>Sends SIGKILL to all of them before it waits for any.</summary>
+    public void Kill(IReadOnlyList<string> names)
+    {
+        foreach (var name in names)
+            running[name].Kill();
+        foreach (var name in names)
+        {
+            running.Remove(name, out var process);
+            process!.WaitForExit();
+            process.Dispose();
+        }
+    }
+
+    public void Signal(string name, string signal)
+    {
+        var id = running[name].Id.ToString(CultureInfo.InvariantCulture);
+        using var kill = Process.Start("sh", ["-c", "kill -s \"$0\" \"$1\"", signal, id]);
+        kill.WaitForExit();
+    }
+
+    /// <summary>Discards all traffic between the processes for which <paramref name="cut"/> holds, in either order.</summary>
+    public void Partition(Func<string, string, bool> cut) => isCut = (a, b) => cut(a, b) || cut(b, a);
+
+    public void Dispose()
+    {
+        Kill([.. running.Keys]);
+        proxies.ForEach(proxy => proxy.Dispose());
+        Directory.Delete(root, recursive: true);
+    }
+
+    // Below the ephemeral range, so that no outgoing connection takes the port while its process is down.
+    private int UnusedPort()
+    {
+        while (true)
+        {
+            var port = Random.Shared.Next(10_000, 20_000);
+            using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+            try
+            {
+                socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
+                if (!ports.ContainsValue(port))
+                    return port;
+            }
+            catch (SocketException e) when (e.SocketErrorCode == SocketError.AddressAlreadyInUse)
+            {
+                // Try another.
+            }
+        }
+    }
+
+    private void AssignAddresses(string directory, bool throughProxies)
+    {
+        var self = Replicas.FirstOrDefault(r => r == Path.GetFileName(directory)) ?? Gateway;
+        var path = Path.Combine(directory, "plan.json");
+        var plan = JsonNode.Parse(File.ReadAllText(path))!;
+        foreach (var principal in plan["principals"]!.AsArray())
+        {
+            var name = (string)principal!["name"]!;
+            principal["address"] =
+                !Replicas.Contains(name) ? null
+                : throughProxies && name != self ? Proxy(self, name)
+                : $"127.0.0.1:{ports[name]}";
+        }
+
+        File.WriteAllText(path, plan.ToJsonString());
+    }
+
+    private string Proxy(string from, string to)
+    {
+        proxies.Add(new(ports[to], (bytes, _) => isCut(from, to) ? [] : bytes));
+        return proxies[^1].Address;
+    }
+
+    private Process Spawn(string name, params string[] arguments)
+    {
+        var start = new ProcessStartInfo(
+            "dotnet",
+            [Path.Combine(AppContext.BaseDirectory, "KeyValueStore.dll"), .. arguments]
+        )
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        var process = Process.Start(start)!;
+        process.OutputDataReceived += Record;
+        process.ErrorDataReceived += Record;
+        process.BeginOutputReadLine();
+        process.BeginErrorReadLine();
+        return process;
+
+        void Record(object sender, DataReceivedEventArgs line)
+        {
+            lock (log)
+                log.Add($"{name}: {line.Data}");
+        }
+    }
+}
