@@ -1,5 +1,4 @@
 using Mommie.Replication;
-using Mommie.Replication.Clients;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Nodes;
 using Xunit;
@@ -67,6 +66,8 @@ public sealed class ServiceTests : IDisposable
         await using var client = service.Connect();
         using var upgraded = new CancellationTokenSource();
         var load = CountAsync();
+        string[] upgrade = ["upgrade", "--keys", scratch["keys"], "--to", "2"];
+        Assert.Contains("version 2 is not installed on r1", await Tool.RefusalAsync(upgrade));
         foreach (var name in service.Replicas)
         {
             await service.StopAsync(name);
@@ -74,11 +75,7 @@ public sealed class ServiceTests : IDisposable
             Assert.Equal("1", await client.InvokeAsync(new("version"), Cancel));
         }
 
-        await using var admin = new OperatorClient(
-            new() { Keys = scratch["keys"], Timeout = TimeSpan.FromMinutes(1) },
-            service.Log
-        );
-        await admin.UpgradeAsync(2, Cancel);
+        await Tool.MommieAsync(upgrade);
         Assert.Equal("2", await client.InvokeAsync(new("version"), Cancel));
         await upgraded.CancelAsync();
         await load;

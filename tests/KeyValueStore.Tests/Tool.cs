@@ -15,13 +15,18 @@ internal static class Tool
     public static Task<string> MommieAsync(params string[] arguments) =>
         RunAsync("dotnet", [PathOf("mommie.dll"), .. arguments]);
 
+    /// <summary>Runs <c>mommie</c>, which must exit with code 2, and returns its output.</summary>
+    public static Task<string> RefusalAsync(params string[] arguments) => RunAsync(2, "dotnet", [PathOf("mommie.dll"), .. arguments]);
+
     /// <summary>Runs a command, which must succeed, and returns its output.</summary>
-    public static async Task<string> RunAsync(string command, params string[] arguments)
+    public static Task<string> RunAsync(string command, params string[] arguments) => RunAsync(0, command, arguments);
+
+    private static async Task<string> RunAsync(int exitCode, string command, string[] arguments)
     {
         using var process = Launch(command, arguments);
         var output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
         await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        Assert.True(process.ExitCode == 0, output);
+        Assert.True(process.ExitCode == exitCode, output);
         return output;
     }
 

@@ -12,14 +12,14 @@ internal static class ReplicaSetup
     public static NodeSetup Open(ServiceDirectory keys, string name, ReplicatedState state, ReplicationOptions options)
     {
         var setup = keys.Open(name, keys.Protocol.Application(state, null), options);
-        if (setup.Plan.Backup is not { } hash)
-        {
-            return setup;
-        }
-
-        state.Origin = () => ReadBackup(Path.Combine(keys.DirectoryOf(name), BackupFile.Name), hash);
         try
         {
+            InstalledVersion.Write(keys.DirectoryOf(name), state.LatestVersion);
+            if (setup.Plan.Backup is { } hash)
+            {
+                state.Origin = () => ReadBackup(Path.Combine(keys.DirectoryOf(name), BackupFile.Name), hash);
+            }
+
             // A first start must fail here rather than at its first command. Later starts usually have a snapshot instead.
             if (!setup.Directory!.IsUsed)
             {

@@ -37,6 +37,8 @@ internal sealed class ReplicatedState(
     /// <summary>The initial state of a restored epoch. It is read on first use, unless a snapshot has replaced it by then.</summary>
     public Func<Backup>? Origin { private get; set; }
 
+    public int LatestVersion => machine.LatestVersion;
+
     public PagedValue Execute(string client, PagedValue op)
     {
         LoadOrigin();

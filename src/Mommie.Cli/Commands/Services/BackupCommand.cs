@@ -31,10 +31,18 @@ internal static class BackupCommand
             arguments.Run(
                 session,
                 parse,
+                _ => ExpectWritableFile(parse.GetRequiredValue(output)),
                 (client, cancel) => WriteAsync(client, parse.GetRequiredValue(output), parse.GetValue(final), cancel)
             )
         );
         return command;
+    }
+
+    private static void ExpectWritableFile(string path)
+    {
+        Files.ExpectWritable(path);
+        if (WholeFile.IsStream(path))
+            throw new InputException("MOM8004", path, "a backup is written to a regular file", "Name a file.");
     }
 
     private static async Task<string> WriteAsync(
@@ -44,9 +52,6 @@ internal static class BackupCommand
         CancellationToken cancel
     )
     {
-        Files.ExpectWritable(path);
-        if (WholeFile.IsStream(path))
-            throw new InputException("MOM8004", path, "a backup is written to a regular file", "Name a file.");
         try
         {
             var (header, hash) = await client.BackupAsync(WholeFile.TargetOf(path), isFinal, cancel);

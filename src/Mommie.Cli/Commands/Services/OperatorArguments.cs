@@ -4,6 +4,7 @@ using Mommie.Api;
 using Mommie.Cli.Rendering;
 using Mommie.Replication;
 using Mommie.Replication.Clients;
+using Mommie.Replication.Hosting;
 using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Nodes;
 using Mommie.Tooling.Input;
@@ -24,12 +25,12 @@ internal sealed class OperatorArguments
             Required = true,
         };
 
-    /// <summary>Connects as the operator, runs <paramref name="work"/>, and prints the line that it returns.</summary>
-    internal int Run(Session session, ParseResult parse, Func<OperatorClient, CancellationToken, Task<string>> work) =>
+    /// <summary>Validates the request, connects as the operator, runs <paramref name="work"/>, and prints the line that it returns.</summary>
+    internal int Run(Session session, ParseResult parse, Action<ServiceDirectory> validate, Func<OperatorClient, CancellationToken, Task<string>> work) =>
         session.Run(
             parse,
             renderer =>
-                RunAsync(renderer, parse.GetRequiredValue(Keys), work, session.Terminal.Interrupted)
+                RunAsync(renderer, parse.GetRequiredValue(Keys), validate, work, session.Terminal.Interrupted)
                     .GetAwaiter()
                     .GetResult()
         );
@@ -37,12 +38,14 @@ internal sealed class OperatorArguments
     private static async Task<ExitCode> RunAsync(
         IRenderer renderer,
         string keys,
+        Action<ServiceDirectory> validate,
         Func<OperatorClient, CancellationToken, Task<string>> work,
         CancellationToken cancel
     )
     {
         try
         {
+            validate(ServiceDirectory.Read(keys));
             await using var client = new OperatorClient(new() { Keys = keys, Timeout = Timeout }, NullLogger.Instance);
             await client.Connection.Started;
             renderer.Line(await work(client, cancel));
