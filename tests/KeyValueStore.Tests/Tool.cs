@@ -16,7 +16,8 @@ internal static class Tool
         RunAsync("dotnet", [PathOf("mommie.dll"), .. arguments]);
 
     /// <summary>Runs <c>mommie</c>, which must exit with code 2, and returns its output.</summary>
-    public static Task<string> RefusalAsync(params string[] arguments) => RunAsync(2, "dotnet", [PathOf("mommie.dll"), .. arguments]);
+    public static Task<string> RefusalAsync(params string[] arguments) =>
+        RunAsync(2, "dotnet", [PathOf("mommie.dll"), .. arguments]);
 
     /// <summary>Runs a command, which must succeed, and returns its output.</summary>
     public static Task<string> RunAsync(string command, params string[] arguments) => RunAsync(0, command, arguments);

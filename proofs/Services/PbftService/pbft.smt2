@@ -4703,6 +4703,944 @@
 ; with the negated claim: unsat is proved, sat is refuted
 (check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.ED25519 negated-claim))
 
+; ==== REFERENCE-85ed27d4: Request, Submit
+(reset)
+; REFERENCE: equal digests of Request.op mean equal records
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-digest () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun given.digest () Bool) ; two records have one digest
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> given.digest one-digest))
+(assert (=> collisions.SHA-256 (=> one-digest (= one.content other.content))))
+(assert (=> negated-claim (not (= one.content other.content))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site given.digest collisions.SHA-256))
+(reset)
+; REFERENCE: equal digests of Request.op mean equal records
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-digest () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun given.digest () Bool) ; two records have one digest
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> given.digest one-digest))
+(assert (=> collisions.SHA-256 (=> one-digest (= one.content other.content))))
+(assert (=> negated-claim (not (= one.content other.content))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site given.digest collisions.SHA-256 negated-claim))
+
+; ==== REFERENCE-3f6f3d12: Request, Submit
+(reset)
+; REFERENCE: the record behind Request.op can be had by every honest verifier of an honest issuer's Request
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement, and its duty has not ended
+(declare-fun durable () Bool) ; an honest issuer keeps what its statements refer to until its duty to deliver them ends, and answers for it (DURABLE)
+(declare-fun fetched () Bool) ; what an honest principal keeps and answers for is had by whoever asks
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (published i V A t content)))
+(assert (=> durable (=> (and (published i V A t content) (not (corrupt i))) (keeps i))))
+(assert (=> fetched (forall ((p Principal)) (=> (and (keeps p) (not (corrupt p))) had))))
+(assert (=> negated-claim (not had)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.published durable fetched))
+(reset)
+; REFERENCE: the record behind Request.op can be had by every honest verifier of an honest issuer's Request
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement, and its duty has not ended
+(declare-fun durable () Bool) ; an honest issuer keeps what its statements refer to until its duty to deliver them ends, and answers for it (DURABLE)
+(declare-fun fetched () Bool) ; what an honest principal keeps and answers for is had by whoever asks
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (published i V A t content)))
+(assert (=> durable (=> (and (published i V A t content) (not (corrupt i))) (keeps i))))
+(assert (=> fetched (forall ((p Principal)) (=> (and (keeps p) (not (corrupt p))) had))))
+(assert (=> negated-claim (not had)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.published durable fetched negated-claim))
+
+; ==== REFERENCE-550fb10b: Request, Submit
+(reset)
+; REFERENCE: evidence for Request shows an honest auditor the record behind Request.op, even when the issuer is corrupt
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.accepted () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.accepted accepted))
+(assert (=> had-first (=> (and accepted (not (corrupt v))) (keeps v))))
+(assert (=> whole (=> (and (keeps v) (not (corrupt v))) had)))
+(assert (=> negated-claim (not had)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site applies verifiers auditors honest.v honest.a given.accepted had-first whole))
+(reset)
+; REFERENCE: evidence for Request shows an honest auditor the record behind Request.op, even when the issuer is corrupt
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.accepted () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.accepted accepted))
+(assert (=> had-first (=> (and accepted (not (corrupt v))) (keeps v))))
+(assert (=> whole (=> (and (keeps v) (not (corrupt v))) had)))
+(assert (=> negated-claim (not had)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site applies verifiers auditors honest.v honest.a given.accepted had-first whole negated-claim))
+
+; ==== REFERENCE-4f2445e0: Prepare, Propose
+(reset)
+; REFERENCE: equal digests of Request.op mean equal records
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-digest () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun given.digest () Bool) ; two records have one digest
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> given.digest one-digest))
+(assert (=> collisions.SHA-256 (=> one-digest (= one.content other.content))))
+(assert (=> negated-claim (not (= one.content other.content))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site given.digest collisions.SHA-256))
+(reset)
+; REFERENCE: equal digests of Request.op mean equal records
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-digest () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun given.digest () Bool) ; two records have one digest
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> given.digest one-digest))
+(assert (=> collisions.SHA-256 (=> one-digest (= one.content other.content))))
+(assert (=> negated-claim (not (= one.content other.content))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site given.digest collisions.SHA-256 negated-claim))
+
+; ==== REFERENCE-f14a730e: Prepare, Propose
+(reset)
+; REFERENCE: the record behind Request.op can be had by every honest verifier of an honest issuer's Prepare
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement, and its duty has not ended
+(declare-fun durable () Bool) ; an honest issuer keeps what its statements refer to until its duty to deliver them ends, and answers for it (DURABLE)
+(declare-fun fetched () Bool) ; what an honest principal keeps and answers for is had by whoever asks
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (published i V A t content)))
+(assert (=> durable (=> (and (published i V A t content) (not (corrupt i))) (keeps i))))
+(assert (=> fetched (forall ((p Principal)) (=> (and (keeps p) (not (corrupt p))) had))))
+(assert (=> negated-claim (not had)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.published durable fetched))
+(reset)
+; REFERENCE: the record behind Request.op can be had by every honest verifier of an honest issuer's Prepare
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement, and its duty has not ended
+(declare-fun durable () Bool) ; an honest issuer keeps what its statements refer to until its duty to deliver them ends, and answers for it (DURABLE)
+(declare-fun fetched () Bool) ; what an honest principal keeps and answers for is had by whoever asks
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (published i V A t content)))
+(assert (=> durable (=> (and (published i V A t content) (not (corrupt i))) (keeps i))))
+(assert (=> fetched (forall ((p Principal)) (=> (and (keeps p) (not (corrupt p))) had))))
+(assert (=> negated-claim (not had)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.published durable fetched negated-claim))
+
+; ==== REFERENCE-effa92bf: Prepare, Propose
+(reset)
+; REFERENCE: evidence for Prepare shows an honest auditor the record behind Request.op, even when the issuer is corrupt
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.accepted () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.accepted accepted))
+(assert (=> had-first (=> (and accepted (not (corrupt v))) (keeps v))))
+(assert (=> whole (=> (and (keeps v) (not (corrupt v))) had)))
+(assert (=> negated-claim (not had)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site applies verifiers auditors honest.v honest.a given.accepted had-first whole))
+(reset)
+; REFERENCE: evidence for Prepare shows an honest auditor the record behind Request.op, even when the issuer is corrupt
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.accepted () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.accepted accepted))
+(assert (=> had-first (=> (and accepted (not (corrupt v))) (keeps v))))
+(assert (=> whole (=> (and (keeps v) (not (corrupt v))) had)))
+(assert (=> negated-claim (not had)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site applies verifiers auditors honest.v honest.a given.accepted had-first whole negated-claim))
+
+; ==== REFERENCE-d7a5d4f8: Prepare, Propose
+(reset)
+; REFERENCE: the record behind Request.op of the Request that is cited comes with the citation, whoever issued it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun holds () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.holds () Bool) ; an honest publisher holds what it cites
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.holds holds))
+(assert (=> had-first (=> (and holds (not (corrupt i))) (keeps i))))
+(assert (=> whole (=> (and (keeps i) (not (corrupt i))) had)))
+(assert (=> negated-claim (not had)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.holds had-first whole))
+(reset)
+; REFERENCE: the record behind Request.op of the Request that is cited comes with the citation, whoever issued it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun holds () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.holds () Bool) ; an honest publisher holds what it cites
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.holds holds))
+(assert (=> had-first (=> (and holds (not (corrupt i))) (keeps i))))
+(assert (=> whole (=> (and (keeps i) (not (corrupt i))) had)))
+(assert (=> negated-claim (not had)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.holds had-first whole negated-claim))
+
+; ==== REFERENCE-ffb8a901: Reply, Execute
+(reset)
+; REFERENCE: equal digests of Reply.res mean equal records
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-digest () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun given.digest () Bool) ; two records have one digest
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> given.digest one-digest))
+(assert (=> collisions.SHA-256 (=> one-digest (= one.content other.content))))
+(assert (=> negated-claim (not (= one.content other.content))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site given.digest collisions.SHA-256))
+(reset)
+; REFERENCE: equal digests of Reply.res mean equal records
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-digest () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun given.digest () Bool) ; two records have one digest
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> given.digest one-digest))
+(assert (=> collisions.SHA-256 (=> one-digest (= one.content other.content))))
+(assert (=> negated-claim (not (= one.content other.content))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site given.digest collisions.SHA-256 negated-claim))
+
+; ==== REFERENCE-5739f859: Reply, Execute
+(reset)
+; REFERENCE: the record behind Reply.res can be had by every honest verifier of an honest issuer's Reply
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement, and its duty has not ended
+(declare-fun durable () Bool) ; an honest issuer keeps what its statements refer to until its duty to deliver them ends, and answers for it (DURABLE)
+(declare-fun fetched () Bool) ; what an honest principal keeps and answers for is had by whoever asks
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (published i V A t content)))
+(assert (=> durable (=> (and (published i V A t content) (not (corrupt i))) (keeps i))))
+(assert (=> fetched (forall ((p Principal)) (=> (and (keeps p) (not (corrupt p))) had))))
+(assert (=> negated-claim (not had)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.published durable fetched))
+(reset)
+; REFERENCE: the record behind Reply.res can be had by every honest verifier of an honest issuer's Reply
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement, and its duty has not ended
+(declare-fun durable () Bool) ; an honest issuer keeps what its statements refer to until its duty to deliver them ends, and answers for it (DURABLE)
+(declare-fun fetched () Bool) ; what an honest principal keeps and answers for is had by whoever asks
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (published i V A t content)))
+(assert (=> durable (=> (and (published i V A t content) (not (corrupt i))) (keeps i))))
+(assert (=> fetched (forall ((p Principal)) (=> (and (keeps p) (not (corrupt p))) had))))
+(assert (=> negated-claim (not had)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.published durable fetched negated-claim))
+
+; ==== REFERENCE-90757c29: Forward, ForwardRequest
+(reset)
+; REFERENCE: the record behind Request.op of the Request that is cited comes with the citation, whoever issued it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun holds () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.holds () Bool) ; an honest publisher holds what it cites
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.holds holds))
+(assert (=> had-first (=> (and holds (not (corrupt i))) (keeps i))))
+(assert (=> whole (=> (and (keeps i) (not (corrupt i))) had)))
+(assert (=> negated-claim (not had)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.holds had-first whole))
+(reset)
+; REFERENCE: the record behind Request.op of the Request that is cited comes with the citation, whoever issued it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun holds () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.holds () Bool) ; an honest publisher holds what it cites
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.holds holds))
+(assert (=> had-first (=> (and holds (not (corrupt i))) (keeps i))))
+(assert (=> whole (=> (and (keeps i) (not (corrupt i))) had)))
+(assert (=> negated-claim (not had)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.holds had-first whole negated-claim))
+
 ; ==== CITE-38e833ff: Prepare, Propose
 (reset)
 ; CITE: every verifier of Prepare is an auditor of the Request that is cited to it
@@ -5073,6 +6011,90 @@
 ; with the negated claim: unsat is proved, sat is refuted
 (check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting negated-claim))
 
+; ==== MERGE-0ad7ec7a: Request, Submit
+(reset)
+; MERGE: issuers that are counted together for one Request have said the same record, digests in it and batches included
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-reference () Bool)
+(declare-fun collision.SHA-256 () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun given.counted () Bool) ; a receiver holds what two issuers said, and takes it for one record
+(declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> given.counted one-reference))
+(assert (=> typed (=> one-reference (or (= one.content other.content) collision.SHA-256))))
+(assert (=> collisions.SHA-256 (not collision.SHA-256)))
+(assert (=> negated-claim (not (= one.content other.content))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site given.counted typed collisions.SHA-256))
+(reset)
+; MERGE: issuers that are counted together for one Request have said the same record, digests in it and batches included
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-reference () Bool)
+(declare-fun collision.SHA-256 () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun given.counted () Bool) ; a receiver holds what two issuers said, and takes it for one record
+(declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> given.counted one-reference))
+(assert (=> typed (=> one-reference (or (= one.content other.content) collision.SHA-256))))
+(assert (=> collisions.SHA-256 (not collision.SHA-256)))
+(assert (=> negated-claim (not (= one.content other.content))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site given.counted typed collisions.SHA-256 negated-claim))
+
 ; ==== MERGE-d56ee3e8: Prepare, Propose
 (reset)
 ; MERGE: who counts issuers of Prepare counts each once: no token of HMAC-SHA256 is the word of two
@@ -5295,6 +6317,90 @@
 ; with the negated claim: unsat is proved, sat is refuted
 (check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting negated-claim))
 
+; ==== MERGE-15add97e: Prepare, Propose
+(reset)
+; MERGE: issuers that are counted together for one Prepare have said the same record, digests in it and batches included
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-reference () Bool)
+(declare-fun collision.SHA-256 () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun given.counted () Bool) ; a receiver holds what two issuers said, and takes it for one record
+(declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> given.counted one-reference))
+(assert (=> typed (=> one-reference (or (= one.content other.content) collision.SHA-256))))
+(assert (=> collisions.SHA-256 (not collision.SHA-256)))
+(assert (=> negated-claim (not (= one.content other.content))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site given.counted typed collisions.SHA-256))
+(reset)
+; MERGE: issuers that are counted together for one Prepare have said the same record, digests in it and batches included
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-reference () Bool)
+(declare-fun collision.SHA-256 () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun given.counted () Bool) ; a receiver holds what two issuers said, and takes it for one record
+(declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> given.counted one-reference))
+(assert (=> typed (=> one-reference (or (= one.content other.content) collision.SHA-256))))
+(assert (=> collisions.SHA-256 (not collision.SHA-256)))
+(assert (=> negated-claim (not (= one.content other.content))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site given.counted typed collisions.SHA-256 negated-claim))
+
 ; ==== MERGE-417ba896: Reply, Execute
 (reset)
 ; MERGE: who counts issuers of Reply counts each once: no token of HMAC-SHA256 is the word of two
@@ -5406,6 +6512,94 @@
 (assert (=> negated-claim (or one-token twice)))
 ; with the negated claim: unsat is proved, sat is refuted
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting negated-claim))
+
+; ==== MERGE-9a883549: Reply, Execute
+(reset)
+; MERGE: issuers that are counted together for one Reply have said the same record, digests in it and batches included
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-reference () Bool)
+(declare-fun collision.SHA-256 () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun given.counted () Bool) ; a receiver holds what two issuers said, and takes it for one record
+(declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> given.counted one-reference))
+(assert (=> typed (=> one-reference (or (= one.content other.content) collision.SHA-256))))
+(assert (=> collisions.SHA-256 (not collision.SHA-256)))
+(assert (=> negated-claim (not (= one.content other.content))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site given.counted typed collisions.SHA-256))
+(reset)
+; MERGE: issuers that are counted together for one Reply have said the same record, digests in it and batches included
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-reference () Bool)
+(declare-fun collision.SHA-256 () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun given.counted () Bool) ; a receiver holds what two issuers said, and takes it for one record
+(declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> given.counted one-reference))
+(assert (=> typed (=> one-reference (or (= one.content other.content) collision.SHA-256))))
+(assert (=> collisions.SHA-256 (not collision.SHA-256)))
+(assert (=> negated-claim (not (= one.content other.content))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site given.counted typed collisions.SHA-256 negated-claim))
 
 ; ==== MERGE-56d9d945: Forward, ForwardRequest
 (reset)

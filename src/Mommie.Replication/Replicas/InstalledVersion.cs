@@ -16,7 +16,10 @@ internal static class InstalledVersion
     {
         if (Read(directory) != version)
         {
-            Disk.Replace(Path.Combine(directory, FileName), Encoding.ASCII.GetBytes(FormattableString.Invariant($"{version}\n")));
+            Disk.Replace(
+                Path.Combine(directory, FileName),
+                Encoding.ASCII.GetBytes(FormattableString.Invariant($"{version}\n"))
+            );
         }
     }
 

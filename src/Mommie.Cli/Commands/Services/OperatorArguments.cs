@@ -26,7 +26,12 @@ internal sealed class OperatorArguments
         };
 
     /// <summary>Validates the request, connects as the operator, runs <paramref name="work"/>, and prints the line that it returns.</summary>
-    internal int Run(Session session, ParseResult parse, Action<ServiceDirectory> validate, Func<OperatorClient, CancellationToken, Task<string>> work) =>
+    internal int Run(
+        Session session,
+        ParseResult parse,
+        Action<ServiceDirectory> validate,
+        Func<OperatorClient, CancellationToken, Task<string>> work
+    ) =>
         session.Run(
             parse,
             renderer =>

@@ -49,11 +49,13 @@ internal static class UpgradeCommand
 
     private static void ExpectInstalled(ServiceDirectory keys, int version)
     {
-        var installed = keys.Replicas.ToLookup(name => InstalledVersion.Read(Path.Combine(keys.Root, name)) switch
-        {
-            null => (bool?)null,
-            var latest => latest >= version,
-        });
+        var installed = keys.Replicas.ToLookup(name =>
+            InstalledVersion.Read(Path.Combine(keys.Root, name)) switch
+            {
+                null => (bool?)null,
+                var latest => latest >= version,
+            }
+        );
         if (installed[false].ToList() is { Count: > 0 } older)
             throw new InputException(
                 "MOM8001",
