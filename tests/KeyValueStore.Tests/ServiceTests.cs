@@ -44,6 +44,7 @@ public sealed class ServiceTests : IDisposable
         await service.StopAsync();
         await using (var impatient = service.Connect(0.3, "c1"))
         {
+            await impatient.Connection.Started;
             await Assert.ThrowsAsync<OutcomeUnknownException>(() => impatient.InvokeAsync(new("count"), Cancel));
         }
 

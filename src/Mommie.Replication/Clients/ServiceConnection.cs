@@ -24,6 +24,7 @@ internal sealed class ServiceConnection : IAsyncDisposable
     private readonly ILogger logger;
     private readonly TimeSpan timeout;
     private readonly int maxCallBytes;
+    private volatile bool isDisposed;
 
     /// <exception cref="SettingException">A client's directory is missing, damaged or in use.</exception>
     public ServiceConnection(
@@ -70,7 +71,11 @@ internal sealed class ServiceConnection : IAsyncDisposable
     public async Task<int> ConnectedReplicasAsync() =>
         (await gateway.StatusAsync(new(Clients[0])).ConfigureAwait(false)).Connected.Count;
 
-    public ValueTask DisposeAsync() => gateway.DisposeAsync();
+    public ValueTask DisposeAsync()
+    {
+        isDisposed = true;
+        return gateway.DisposeAsync();
+    }
 
     private ClientGateway OpenGateway(ServiceDirectory keys, ReplicationOptions options)
     {
@@ -107,14 +112,14 @@ internal sealed class ServiceConnection : IAsyncDisposable
         try
         {
             await Started.ConfigureAwait(false);
-            ObjectDisposedException.ThrowIf(Completion.IsCompletedSuccessfully, this);
+            ObjectDisposedException.ThrowIf(isDisposed, this);
             var done = await gateway.CallAsync(client, protocol.Submit(op)).ConfigureAwait(false);
             var (answered, result) = protocol.Done(done);
             return answered.Equals(op)
                 ? result
                 : throw new NodeStoppedException($"{client} got another batch's answer");
         }
-        catch (Exception e) when (e is not (OperationCanceledException or ObjectDisposedException))
+        catch (Exception e) when (!isDisposed)
         {
             ReplicationLog.ClientStopped(logger, client.Name, e);
             throw;
