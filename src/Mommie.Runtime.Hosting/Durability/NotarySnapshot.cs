@@ -13,9 +13,10 @@ internal static class NotarySnapshot
             ((IEvidenceHolder)notary).Evidence.ToList(),
             evidence =>
             {
-                writer.Statement(evidence.Key);
-                writer.Number(evidence.Value.Length);
-                foreach (var token in evidence.Value)
+                writer.Statement(evidence.Statement);
+                writer.Number(evidence.Payer);
+                writer.Number(evidence.Tokens.Length);
+                foreach (var token in evidence.Tokens)
                 {
                     writer.Number(token.Scheme);
                     writer.Block(token.Bytes);
@@ -32,14 +33,12 @@ internal static class NotarySnapshot
     {
         reader.Each(() =>
         {
-            var statement = reader.Statement();
-            reader.Each(() =>
+            var (statement, payer) = (reader.Statement(), reader.Count());
+            var tokens = reader.List(() => new Token(reader.Count(), reader.Block().ToArray()));
+            if (!((IEvidenceHolder)notary).Restore(new(statement, [.. tokens], payer)))
             {
-                if (!((IEvidenceHolder)notary).Restore(statement, new(reader.Count(), reader.Block().ToArray())))
-                {
-                    throw reader.Malformed("a token that the plan does not have");
-                }
-            });
+                throw reader.Malformed("evidence that the plan does not allow");
+            }
         });
         if (notary.Attestations is { } attestations)
         {

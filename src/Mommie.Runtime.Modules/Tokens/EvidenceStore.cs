@@ -23,8 +23,8 @@ internal sealed class EvidenceStore(int principals, long budget)
     public int Count => tokens.Count;
 
     /// <summary>Each statement with its tokens.</summary>
-    public IEnumerable<KeyValuePair<WireStatement, Token[]>> All =>
-        tokens.Select(entry => KeyValuePair.Create(entry.Key, entry.Value.Tokens));
+    public IEnumerable<HeldEvidence> All =>
+        tokens.Select(entry => new HeldEvidence(entry.Key, entry.Value.Tokens, entry.Value.Payer));
 
     /// <summary>Whether one of some tokens is of a scheme.</summary>
     public static bool HasScheme(ReadOnlySpan<Token> tokens, int scheme)

@@ -2,13 +2,19 @@ using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime.Modules.Tokens;
 
+/// <summary>The evidence for a statement.</summary>
+/// <param name="Statement">The statement.</param>
+/// <param name="Tokens">Its tokens.</param>
+/// <param name="Payer">The number of the principal whose quota it is charged to.</param>
+internal readonly record struct HeldEvidence(WireStatement Statement, Token[] Tokens, int Payer);
+
 /// <summary>A notary whose evidence can be saved in a snapshot.</summary>
 internal interface IEvidenceHolder
 {
     /// <summary>The tokens held for statements of other issuers. The node can make its own again.</summary>
-    IEnumerable<KeyValuePair<WireStatement, Token[]>> Evidence { get; }
+    IEnumerable<HeldEvidence> Evidence { get; }
 
-    /// <summary>Keeps a token from a snapshot without verifying it again.</summary>
-    /// <returns>False if the plan has no such token.</returns>
-    bool Restore(WireStatement statement, Token token);
+    /// <summary>Keeps evidence from a snapshot without verifying it again.</summary>
+    /// <returns>False if the plan has no such token or payer.</returns>
+    bool Restore(HeldEvidence evidence);
 }

@@ -71,8 +71,8 @@ public sealed class Notary : INotary, IEvidenceHolder, IDisposable
     /// <summary>For how many statements the node holds evidence.</summary>
     public int EvidenceCount => parts.Store.Count;
 
-    IEnumerable<KeyValuePair<WireStatement, Token[]>> IEvidenceHolder.Evidence =>
-        parts.Store.All.Where(e => e.Key.Issuer != principals[parts.Me]);
+    IEnumerable<HeldEvidence> IEvidenceHolder.Evidence =>
+        parts.Store.All.Where(e => e.Statement.Issuer != principals[parts.Me]);
 
     /// <inheritdoc/>
     /// <exception cref="ArgumentException">The statement has another issuer, the receiver is the node itself, or somebody is not in the plan.</exception>
@@ -128,15 +128,23 @@ public sealed class Notary : INotary, IEvidenceHolder, IDisposable
     /// <inheritdoc/>
     public void Forget(WireStatement statement) => parts.Store.Forget(statement);
 
-    bool IEvidenceHolder.Restore(WireStatement statement, Token token)
+    bool IEvidenceHolder.Restore(HeldEvidence evidence)
     {
         var schemes = parts.Lines.Schemes;
-        if ((uint)token.Scheme >= schemes.Count || token.Bytes.Length < schemes[token.Scheme].Mechanism.TokenSize)
+        foreach (var token in evidence.Tokens)
         {
-            return false;
+            if (
+                evidence.Payer >= principals.Count
+                || token.Scheme >= schemes.Count
+                || token.Bytes.Length < schemes[token.Scheme].Mechanism.TokenSize
+            )
+            {
+                return false;
+            }
+
+            parts.Store.Keep(evidence.Payer, evidence.Statement, token);
         }
 
-        parts.Store.Keep(parts.Codec.NumberOf(statement.Issuer), statement, token);
         return true;
     }
 

@@ -16,10 +16,10 @@ internal abstract class NotaryAround(Notary notary) : INotary, IEvidenceHolder, 
     public IReadOnlyList<TokenCount> TokenCounts => notary.TokenCounts;
 
     /// <inheritdoc/>
-    public IEnumerable<KeyValuePair<WireStatement, Token[]>> Evidence => ((IEvidenceHolder)notary).Evidence;
+    public IEnumerable<HeldEvidence> Evidence => ((IEvidenceHolder)notary).Evidence;
 
     /// <inheritdoc/>
-    public bool Restore(WireStatement statement, Token token) => ((IEvidenceHolder)notary).Restore(statement, token);
+    public bool Restore(HeldEvidence evidence) => ((IEvidenceHolder)notary).Restore(evidence);
 
     /// <inheritdoc/>
     public virtual void Seal(

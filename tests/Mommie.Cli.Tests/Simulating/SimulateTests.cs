@@ -137,6 +137,28 @@ public sealed class SimulateTests
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
         using var json = JsonDocument.Parse(run.Output);
         Assert.Equal(restarts, json.RootElement.GetProperty("restarts").GetInt64() > 0);
+        Assert.Equal(restarts, json.RootElement.GetProperty("snapshots").GetInt64() > 0);
+    }
+
+    // Attestations, stages, and certificates that cite evidence.
+    [Theory]
+    [InlineData("PrimaryBackup/PrimaryBackupRepaired", "notaries")]
+    [InlineData("PrimaryBackup/PrimaryBackupRepaired", "disseminated")]
+    [InlineData("Pbft/Pbft", "mixed")]
+    public void Snapshots_keep_what_the_deployment_relies_on(string program, string deployment)
+    {
+        TestTier.Sample(deployment, "notaries");
+        using var scratch = new Scratch();
+        var run = Simulate(
+            scratch,
+            program,
+            deployment,
+            "",
+            $"--steps {TestTier.Size("5000", "1000000")} --log-mode group"
+        );
+        Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
+        using var json = JsonDocument.Parse(run.Output);
+        Assert.True(json.RootElement.GetProperty("snapshots").GetInt64() > 0);
     }
 
     [Fact]

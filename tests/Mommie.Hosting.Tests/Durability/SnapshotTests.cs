@@ -153,6 +153,24 @@ public sealed class SnapshotTests : IAsyncDisposable
     }
 
     [Fact]
+    public void Cited_evidence_stays_charged_to_its_citer()
+    {
+        const int Citer = 2;
+        var (alone, principals) = (Alone(Client), cluster.Replicas.Concat(cluster.Clients).ToList());
+        var (saved, loaded) = (alone(null!).Notary, alone(null!).Notary);
+        var statement = EchoProgram.Statement(Replica, [Client], EchoProgram.Reply, 1);
+        byte[] token = [.. Enumerable.Range(0, 32).Select(i => (byte)i)];
+        Assert.True(((IEvidenceHolder)saved).Restore(new(statement, [new(0, token)], Citer)));
+
+        var writer = new SnapshotWriter(principals, 0);
+        NotarySnapshot.Save(saved, writer);
+        NotarySnapshot.Load(loaded, new(writer.Written, Client, principals, 2));
+        var evidence = Assert.Single(((IEvidenceHolder)loaded).Evidence);
+        Assert.Equal((statement, Citer), (evidence.Statement, evidence.Payer));
+        Assert.Equal(token, Assert.Single(evidence.Tokens).Bytes);
+    }
+
+    [Fact]
     public async Task A_core_without_snapshots_keeps_its_whole_log_and_says_so_once()
     {
         var replica = await cluster.StartAsync(Setup(Replica) with { Program = new EchoProgram() });
