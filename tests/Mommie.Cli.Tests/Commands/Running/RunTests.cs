@@ -131,6 +131,8 @@ public sealed class RunTests
                 "r3@500ms",
                 "--restart",
                 "r1@1s",
+                "--restart",
+                "r2@end",
                 "--format",
                 "json"
             )
@@ -147,6 +149,15 @@ public sealed class RunTests
         var notes = report.GetProperty("notes").EnumerateArray().Select(n => n.GetString()!).ToList();
         Assert.Contains(notes, n => n.StartsWith("r1 was started again 1"));
         Assert.Contains(notes, n => n.StartsWith("r3 was killed 0."));
+        var processes = report
+            .GetProperty("processes")
+            .EnumerateArray()
+            .ToDictionary(p => p.GetProperty("principals")[0].GetString()!);
+        Assert.All(
+            ["liveHeapBytes", "directoryBytes", "recoverySeconds", "restartSeconds"],
+            figure => Assert.True(processes["r2"].GetProperty(figure).GetDouble() > 0, figure)
+        );
+        Assert.Equal(JsonValueKind.Null, processes["r4"].GetProperty("recoverySeconds").ValueKind);
     }
 
     [Fact]
