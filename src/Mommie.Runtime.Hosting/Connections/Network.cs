@@ -19,6 +19,7 @@ internal sealed class Network(NodeSetup setup, EventLoop loop, Trunks? trunks, H
 
     private readonly Identity identity = new(setup.Plan, setup.Self, setup.Log?.Incarnation);
     private readonly Transport transport = new(setup.Channel, loop, setup.Limits.HandshakeTime);
+    private readonly PeerAddresses addresses = new(setup.Directory);
     private readonly LogLimiter refusals = new();
     private readonly CancellationTokenSource closing = new();
     private readonly ILogger logger = setup.Logger;
@@ -120,11 +121,11 @@ internal sealed class Network(NodeSetup setup, EventLoop loop, Trunks? trunks, H
         await late.DisposeAsync();
     }
 
-    private async Task ConnectAsync(Principal receiver, string address)
+    private async Task ConnectAsync(Principal receiver, string configured)
     {
         // A handshake could complete synchronously inside Open, before the node has recovered its watermarks.
         await Task.Yield();
-        var attempt = 0;
+        var (attempt, address) = (0, configured);
         string? told = null;
         while (!closing.IsCancellationRequested)
         {
@@ -171,6 +172,11 @@ internal sealed class Network(NodeSetup setup, EventLoop loop, Trunks? trunks, H
             }
 
             await loop.DelayAsync(Backoff.Scattered(setup.Limits, ++attempt));
+            if (addresses.Of(receiver, configured) is var moved && moved != address)
+            {
+                address = moved;
+                OperationLog.PeerMoved(logger, setup.Self, receiver, address);
+            }
         }
     }
 

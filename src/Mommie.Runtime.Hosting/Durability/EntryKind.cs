@@ -56,4 +56,7 @@ internal enum EntryKind : byte
 
     /// <summary>Which statements of the next message were not taken in, for lack of content.</summary>
     Deferred = 21,
+
+    /// <summary>The timeouts and the quota of the entries that follow.</summary>
+    Revision = 23,
 }

@@ -63,6 +63,7 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
             }
             : null;
         core = durable ?? setup.CreateCore(this);
+        durable?.Add(new Revisions(setup, durable));
         Guard = durable?.Guard ?? new();
         Counters = new(
             setup.Self,
