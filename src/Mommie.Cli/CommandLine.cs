@@ -35,6 +35,7 @@ internal static class CommandLine
         ("Generate", "emit-deploy", EmitDeployCommand.Build),
         ("Run", "run", RunCommand.Build),
         ("Run", "node", NodeCommand.Build),
+        ("Run", "status", StatusCommand.Build),
         ("Run", "backup", BackupCommand.Build),
         ("Run", "upgrade", UpgradeCommand.Build),
         ("Tools", "fmt", FmtCommand.Build),

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Mommie.Runtime.Modules.Plans;
 
 namespace Mommie.Deploying;
 
@@ -6,6 +7,7 @@ namespace Mommie.Deploying;
 internal static class AspireHost
 {
     private const string Sdk = "13.6.5";
+    private const string Loopback = "127.0.0.1";
     private const int FirstPort = 7101;
 
     // Stands in a command line for the AppHost's variable `keys`. No real argument can contain NUL.
@@ -39,9 +41,10 @@ internal static class AspireHost
     {
         var tool = estate.Options.Tool ?? "mommie";
         var services = estate.Services.ToList();
-        string PlaceOf(Member s) => $"127.0.0.1:{FirstPort + services.IndexOf(s)}";
+        NodeAddress AddressOf(Member s) => new(Loopback, FirstPort + services.IndexOf(s));
+        string PlaceOf(Member s) => AddressOf(s).ToString();
         var nodes = services.Select(s =>
-            $"Node({Quoting.Quoted(s.Label)}, {Strings(estate.Words(s, estate.ProgramFile, Keys, PlaceOf).Concat(Calls(s)))});"
+            Node(s, estate.Words(s, estate.ProgramFile, Keys, PlaceOf), Monitoring.HostPort(estate, s, AddressOf))
         );
         var clients = estate.Clients.Select(c =>
             $"// {string.Join(' ', estate.Words(c, estate.ProgramFile, "KEYS", PlaceOf).Prepend(tool).Select(Quoting.Shell))} --shell\n"
@@ -61,12 +64,22 @@ internal static class AspireHost
             // To call, in this directory, with KEYS as printed above:
             {{string.Concat(clients)}}builder.Build().Run();
 
-            void Node(string name, params string[] words) => Tool(name, words).WaitForCompletion(made);
+            IResourceBuilder<ExecutableResource> Node(string name, params string[] words) =>
+                Tool(name, words).WaitForCompletion(made);
 
             IResourceBuilder<ExecutableResource> Tool(string name, params string[] words) =>
                 builder.AddExecutable(name, {{Quoting.Quoted(tool)}}, builder.AppHostDirectory, words);
 
             """;
+    }
+
+    private static string Node(Member service, IEnumerable<string> words, int? monitor)
+    {
+        var check = monitor is null
+            ? ""
+            : $"\n    .WithHttpEndpoint(targetPort: {monitor}, isProxied: false)\n    .WithHttpHealthCheck(\"{Monitoring.Ready}\")";
+        var all = words.Concat(Monitoring.Words(Loopback, monitor)).Concat(Calls(service));
+        return $"Node({Quoting.Quoted(service.Label)}, {Strings(all)}){check};";
     }
 
     // Standard input is nobody's there.

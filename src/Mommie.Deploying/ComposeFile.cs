@@ -12,20 +12,18 @@ internal static class ComposeFile
     /// <summary>Writes the file and the program.</summary>
     internal static IReadOnlyList<TargetFile> Emit(Estate estate)
     {
+        var monitor = Monitoring.ContainerPort(estate, Port);
+        string[] probed = monitor is null ? ["--ready", Ready] : Monitoring.Words("::", monitor);
         var services = estate.Services.Select(s =>
             (
                 s.Label,
                 (object?)Service(
                     estate,
                     s,
-                    ["--listen", $"[::]:{Port}", "--ready", Ready, .. s.IsCalled ? [Shell] : Array.Empty<string>()],
+                    ["--listen", $"[::]:{Port}", .. probed, .. s.IsCalled ? [Shell] : Array.Empty<string>()],
                     (
                         "healthcheck",
-                        Yaml.Map(
-                            ("test", new[] { "CMD", "test", "-e", Ready }),
-                            ("interval", "5s"),
-                            ("start_period", "1m")
-                        )
+                        Yaml.Map(("test", HealthCheck(monitor)), ("interval", "5s"), ("start_period", "1m"))
                     ),
                     // on-failure would leave the node down after a restart of the Docker daemon.
                     ("restart", "unless-stopped")
@@ -39,11 +37,28 @@ internal static class ComposeFile
         return [new("compose.yaml", Head(estate) + Yaml.Write(file)), new(estate.ProgramFile, estate.Program.Text)];
     }
 
+    // The ASP.NET base image has bash, but neither curl nor wget.
+    private static string[] HealthCheck(int? monitor) =>
+        monitor is null
+            ? ["CMD", "test", "-e", Ready]
+            :
+            [
+                "CMD",
+                "bash",
+                "-c",
+                $"exec 3<>/dev/tcp/127.0.0.1/{monitor} && printf 'GET {Monitoring.Ready} HTTP/1.0\\r\\n\\r\\n' >&3 "
+                    + "&& grep -q '^HTTP/1.. 200' <&3",
+            ];
+
     private static string Head(Estate estate)
     {
         var call = estate.Clients.Count == 0 ? "" : $"#   docker compose run --rm {estate.Clients[0].Label}\n";
+        var metrics = Monitoring.ContainerPort(estate, Port) is { } port
+            ? $"# Prometheus metrics, within the network of these services: http://SERVICE:{port}{Monitoring.Metrics}\n"
+            : "";
         return $"# {estate.Origin}.\n"
             + string.Concat(estate.Budgets.Select(b => $"# {b.Text}\n"))
+            + metrics
             + $"#   docker compose up -d\n{call}";
     }
 

@@ -100,6 +100,9 @@ internal sealed record EmissionOptions
     /// <summary>The size of each pod's volume claim, in bytes.</summary>
     internal required long Storage { get; init; }
 
+    /// <summary>The port of health checks and metrics; 0 turns them off, and null leaves it to the target.</summary>
+    internal int? MonitorPort { get; init; }
+
     /// <summary>The directory that the files are written to.</summary>
     internal required string Output { get; init; }
 }

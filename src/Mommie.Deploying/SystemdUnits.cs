@@ -53,7 +53,9 @@ internal static class SystemdUnits
             ? []
             : ["--listen", $"[::]:{member.Address.Port}"];
         string[] calls = member.IsCalled ? ["--socket", $"/run/{state}/calls"] : [];
-        var all = words.Concat(listen).Concat(calls).Prepend(estate.Options.Tool ?? Tool);
+        var monitor = Monitoring.HostPort(estate, member, s => s.Address);
+        var monitoring = Monitoring.Words(listen.Length == 0 ? member.Address.Host : "::", monitor);
+        var all = words.Concat(listen).Concat(monitoring).Concat(calls).Prepend(estate.Options.Tool ?? Tool);
         var command = string.Join(' ', all.Select(Quoting.Systemd));
         return $"""
             # {member.Name} of {estate.Origin}.
@@ -103,7 +105,7 @@ internal static class SystemdUnits
             RestrictRealtime=yes
             RestrictAddressFamilies=AF_INET AF_INET6 AF_UNIX
             SocketBindDeny=any
-            SocketBindAllow=tcp:{member.Address.Port}
+            SocketBindAllow=tcp:{member.Address.Port}{(monitor is null ? "" : $"\nSocketBindAllow=tcp:{monitor}")}
             SystemCallArchitectures=native
             SystemCallFilter=@system-service
             SystemCallFilter=~@privileged
@@ -148,6 +150,7 @@ internal static class SystemdUnits
             {mechanisms}
             These steps can be repeated: they leave an installed directory alone. It holds the node's write-ahead log, so never
             replace it with a fresh copy of the same keys. After an upgrade, restart the units one at a time.
+            `mommie status` on that directory, run as root, exits with 0 once the node is ready.
 
             Copy to a host the keys of its own principals alone. How many may be away at the same time:
 

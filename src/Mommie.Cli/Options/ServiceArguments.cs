@@ -40,6 +40,13 @@ internal sealed class ServiceArguments
         HelpName = "HOST:PORT",
     };
 
+    private readonly Option<string?> monitor = new("--monitor")
+    {
+        Description =
+            "Serve /health/live, /health/ready and Prometheus /metrics here, over HTTP without authentication",
+        HelpName = "HOST:PORT",
+    };
+
     private readonly Option<string?> ready = new("--ready")
     {
         Description = "Create this file once the node has started; remove it on exit",
@@ -77,11 +84,14 @@ internal sealed class ServiceArguments
     internal ServiceArguments()
     {
         Arguments.CheckItems(addresses, "addresses such as r1=192.0.2.1:7101", w => Place(w) is not null);
-        listen.Validators.Add(result =>
-        {
-            if (result.Tokens is [var token] && NodeAddress.Parse(token.Value) is not { Port: > 0 })
-                result.AddError($"--listen expects a host and a port such as [::]:7101, found '{token.Value}'");
-        });
+        foreach (var option in new[] { listen, monitor })
+            option.Validators.Add(result =>
+            {
+                if (result.Tokens is [var token] && NodeAddress.Parse(token.Value) is not { Port: > 0 })
+                    result.AddError(
+                        $"{option.Name} expects a host and a port such as [::]:7101, found '{token.Value}'"
+                    );
+            });
     }
 
     /// <summary><c>--application</c>.</summary>
@@ -100,6 +110,7 @@ internal sealed class ServiceArguments
             mechanisms,
             addresses,
             listen,
+            monitor,
             ready,
             shell,
             socket,
@@ -123,7 +134,8 @@ internal sealed class ServiceArguments
                 .Select(w => Place(w)!.Value)
                 .GroupBy(p => p.Name, p => p.Address)
                 .ToDictionary(g => g.Key, g => g.Last()),
-            Listen = parse.GetValue(listen) is { } place ? Resolve(NodeAddress.Parse(place)!) : null,
+            Listen = Resolve(parse, listen),
+            Monitor = Resolve(parse, monitor),
             Ready = parse.GetValue(ready),
             AllowUnproved = parse.GetValue(allowUnproved),
             IsVolatile = parse.GetValue(isVolatile),
@@ -140,8 +152,10 @@ internal sealed class ServiceArguments
             _ => null,
         };
 
-    private static IPEndPoint Resolve(NodeAddress address)
+    private static IPEndPoint? Resolve(ParseResult parse, Option<string?> option)
     {
+        if (NodeAddress.Parse(parse.GetValue(option) ?? "") is not { } address)
+            return null;
         if (IPAddress.TryParse(address.Host, out var literal))
             return new(literal, address.Port);
         try
@@ -155,7 +169,7 @@ internal sealed class ServiceArguments
             throw new InputException(
                 "MOM8001",
                 "",
-                $"--listen: {address.Host} cannot be resolved: {e.Message}",
+                $"{option.Name}: {address.Host} cannot be resolved: {e.Message}",
                 $"Give an IP address of this machine, or [::]:{address.Port} for all of them."
             );
         }

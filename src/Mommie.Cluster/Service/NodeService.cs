@@ -5,6 +5,7 @@ using Mommie.Cluster.Processes;
 using Mommie.Cluster.Programs;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Observing;
+using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
@@ -29,6 +30,10 @@ internal sealed class NodeService(ServiceEnvironment environment, ServiceOptions
         try
         {
             ReadyFile.RemoveStale(options.Ready);
+            // First, so that liveness probes pass while the program is compiled.
+            await using var endpoints = options.Monitor is { } at
+                ? await NodeEndpoints.StartAsync(at, OwnDirectory())
+                : null;
             var loaded = load();
             AssemblyContext.LoadMechanisms(options.Mechanisms);
             var logger = new NodeLog(environment.Error, ServiceManager.HasJournal(environment));
@@ -51,6 +56,11 @@ internal sealed class NodeService(ServiceEnvironment environment, ServiceOptions
             throw Refused(e);
         }
     }
+
+    private string OwnDirectory() =>
+        File.Exists(Path.Combine(options.Keys, KeyFiles.Plan))
+            ? options.Keys
+            : Path.Combine(options.Keys, options.Self);
 
     private async Task<bool> ServeAsync(NodeHost node, ILogger logger)
     {

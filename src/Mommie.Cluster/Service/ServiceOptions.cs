@@ -20,6 +20,9 @@ internal sealed record ServiceOptions
     /// <summary>Where the node listens; null for its own address.</summary>
     internal IPEndPoint? Listen { get; init; }
 
+    /// <summary>Where health checks and metrics are served; null for nowhere.</summary>
+    internal IPEndPoint? Monitor { get; init; }
+
     /// <summary>A file that is there as long as the node runs; null for none.</summary>
     internal string? Ready { get; init; }
 

@@ -27,29 +27,48 @@ internal static class Pods
             ("whenUnsatisfiable", "ScheduleAnyway"),
             ("labelSelector", Yaml.Map(("matchLabels", Names.LabelsOfSet(estate, set))))
         );
+        var probes = new Probes(Monitoring.ContainerPort(estate, Port));
         var probe = Yaml.Map(("exec", Yaml.Map(("command", new[] { "test", "-e", Ready }))), ("periodSeconds", 5));
+        YamlMap[] ports = [Yaml.Map(("name", "nodes"), ("containerPort", Port)), .. probes.Ports];
         return Yaml.Map(
-            ("metadata", Yaml.Map(("labels", Names.LabelsOf(estate, service, set)))),
+            (
+                "metadata",
+                Yaml.Map(("labels", Names.LabelsOf(estate, service, set)), ("annotations", probes.Annotations))
+            ),
             (
                 "spec",
                 Spec(
                     estate,
                     service,
-                    ["--listen", $"[::]:{Port}", "--ready", Ready],
+                    ["--listen", $"[::]:{Port}", .. probes.IsOn ? probes.Words : ["--ready", Ready]],
                     [("topologySpreadConstraints", new[] { spread })],
-                    ("ports", new[] { Yaml.Map(("name", "nodes"), ("containerPort", Port)) }),
-                    ("readinessProbe", probe)
+                    [("ports", ports), .. probes.IsOn ? Probes.OfContainer : [("readinessProbe", probe)]]
                 )
             )
         );
     }
 
     /// <summary>The pod template of a client, to which people and programs attach.</summary>
-    internal static YamlMap OfClient(Estate estate, Member client) =>
-        Yaml.Map(
-            ("metadata", Yaml.Map(("labels", Names.LabelsOf(estate, client, null)))),
-            ("spec", Spec(estate, client, [], []))
+    internal static YamlMap OfClient(Estate estate, Member client)
+    {
+        var probes = new Probes(Monitoring.ContainerPort(estate, Port));
+        return Yaml.Map(
+            (
+                "metadata",
+                Yaml.Map(("labels", Names.LabelsOf(estate, client, null)), ("annotations", probes.Annotations))
+            ),
+            (
+                "spec",
+                Spec(
+                    estate,
+                    client,
+                    probes.Words,
+                    [],
+                    probes.IsOn ? [("ports", probes.Ports), .. Probes.OfContainer] : []
+                )
+            )
         );
+    }
 
     private static YamlMap Spec(
         Estate estate,

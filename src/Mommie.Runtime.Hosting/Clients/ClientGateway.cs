@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Mommie.Runtime.Hosting.Connections.Sharing;
 using Mommie.Runtime.Hosting.Loops;
+using Mommie.Runtime.Hosting.Monitoring;
 using Mommie.Runtime.Hosting.Nodes;
 using Mommie.Runtime.Hosting.Observing;
 using Mommie.Runtime.Nodes;
@@ -15,6 +16,7 @@ namespace Mommie.Runtime.Hosting;
 public sealed class ClientGateway : IAsyncDisposable
 {
     private readonly EventLoop loop;
+    private readonly NodeMonitor monitor;
     private readonly Dictionary<Principal, Client> clients = [];
     private readonly Queue<OpenCall> forAnybody = new();
     private readonly Queue<Client> free = new();
@@ -56,6 +58,7 @@ public sealed class ClientGateway : IAsyncDisposable
         }
 
         loop.Faulted = e => Each(client => client.Node.Stop(e));
+        monitor = new(loop, [.. clients.Values.Select(client => client.Node)]);
     }
 
     /// <summary>Every OUTPUT at any client, on the thread of the event loop: a handler must return soon.</summary>
@@ -75,7 +78,7 @@ public sealed class ClientGateway : IAsyncDisposable
     public Task StartAsync() =>
         loop.InvokeAsync(() =>
         {
-            Each(client => client.Node.Start(disposing.Token));
+            monitor.Start(disposing.Token);
             isStarted = true;
             Each(Next);
             return true;
@@ -177,6 +180,7 @@ public sealed class ClientGateway : IAsyncDisposable
         await loop.RunAsync(() => Task.WhenAll(clients.Values.Select(c => c.Node.StopAsync()))).ConfigureAwait(false);
         loop.Stop();
         await loop.Ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        monitor.Dispose();
         Each(client => client.Node.Release());
     }
 

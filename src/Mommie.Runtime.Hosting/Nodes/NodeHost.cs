@@ -1,4 +1,5 @@
 using Mommie.Runtime.Hosting.Loops;
+using Mommie.Runtime.Hosting.Monitoring;
 using Mommie.Runtime.Hosting.Nodes;
 using Mommie.Runtime.Nodes;
 
@@ -12,6 +13,7 @@ public sealed class NodeHost : IAsyncDisposable
 {
     private readonly EventLoop loop;
     private readonly Node node;
+    private readonly NodeMonitor monitor;
     private readonly SemaphoreSlim room;
     private readonly CancellationTokenSource disposing = new();
     private Task? disposed;
@@ -37,6 +39,7 @@ public sealed class NodeHost : IAsyncDisposable
                 Stopped = _ => room.Release(),
             };
             loop.Faulted = node.Stop;
+            monitor = new(loop, [node]);
         }
         catch
         {
@@ -62,7 +65,7 @@ public sealed class NodeHost : IAsyncDisposable
     public Task StartAsync() =>
         loop.InvokeAsync(() =>
         {
-            node.Start(disposing.Token);
+            monitor.Start(disposing.Token);
             return true;
         });
 
@@ -139,6 +142,7 @@ public sealed class NodeHost : IAsyncDisposable
         await loop.RunAsync(node.StopAsync).ConfigureAwait(false);
         loop.Stop();
         await loop.Ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        monitor.Dispose();
         node.Release();
     }
 }

@@ -115,6 +115,41 @@ public sealed class EmittedStateTests : IDisposable
         Assert.All(commands, line => Assert.Matches("--mechanisms[\", ]+/opt/Own.dll", line));
     }
 
+    [Theory]
+    [InlineData("nodes.yaml")]
+    [InlineData("clients.yaml")]
+    public void Probes_and_scrapers_use_the_port_that_the_node_serves(string file)
+    {
+        Emit("kubernetes", "--monitor-port", "9000");
+        var pod = KubernetesYaml
+            .LoadAllFromString(Read(file), null, strict: true)
+            .OfType<V1StatefulSet>()
+            .First()
+            .Spec.Template;
+        var node = pod.Spec.Containers[0];
+        var port = node.Ports.Single(p => p.ContainerPort == 9000).Name;
+        Assert.Equal("[::]:9000", node.Args[node.Args.IndexOf("--monitor") + 1]);
+        Assert.Equal(("/health/live", port), (node.LivenessProbe.HttpGet.Path, node.LivenessProbe.HttpGet.Port.Value));
+        Assert.Equal(
+            ("/health/ready", port),
+            (node.ReadinessProbe.HttpGet.Path, node.ReadinessProbe.HttpGet.Port.Value)
+        );
+        Assert.Equal("9000", pod.Metadata.Annotations["prometheus.io/port"]);
+    }
+
+    [Theory]
+    [InlineData("systemd", "echo-s3.service")]
+    [InlineData("kubernetes", "nodes.yaml")]
+    [InlineData("compose", "compose.yaml")]
+    [InlineData("aspire", "AppHost.cs")]
+    public void Monitoring_can_be_turned_on_and_off(string target, string file)
+    {
+        Emit(target, "--monitor-port", "9000");
+        Assert.Matches("--monitor[\", ]+[^ ]+:900", Read(file));
+        Emit(target, "--monitor-port", "0");
+        Assert.DoesNotMatch("monitor|/health/|prometheus", Read(file));
+    }
+
     private string Emit(string target, params string[] more)
     {
         var outcome = Tool.Run(["emit-deploy", .. Inputs, "--target", target, "-o", scratch.PathOf("out"), .. more]);

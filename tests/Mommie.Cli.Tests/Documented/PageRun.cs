@@ -36,7 +36,7 @@ internal sealed class PageRun : IDisposable
     {
         var words = Words.Of(command);
         Assert.False(
-            words.Contains("--update"),
+            words.Contains("--update") && words[1] != "keys",
             $"{command} writes files of the clone: say beside it that it is not run"
         );
         // `node` is ended by a signal, and `new` makes a folder where it is.

@@ -127,4 +127,18 @@ let entries: CatalogueEntry list =
              running service, use `mommie backup --final`."
             "mommie keys RaftService.mommie --deployment raft.deploy --restore monday.backup -o keys"
             "commands.md, keys"
+        entry
+            "MOM6041"
+            "node down, not ready or degraded"
+            "`mommie status` reports an error for a node that is not running, does not respond or lacks a majority, \
+             and a warning for a missing peer, a nearly full quota or a revision that needs a restart."
+            "mommie status keys"
+            "monitoring.md, Status"
+        entry
+            "MOM6042"
+            "change needs a new epoch"
+            "`keys --update` changes timeouts, batch sizes and delays, addresses and limits. Tokens and write-ahead \
+             logs depend on the rest of a plan, so other changes need new keys: take a backup and restore it."
+            "mommie keys RaftService.mommie --deployment raft.deploy --members R=5 --update -o keys"
+            "operating.md, Changing a cluster"
     ]

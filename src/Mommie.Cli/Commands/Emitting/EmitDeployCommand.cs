@@ -48,6 +48,17 @@ internal static class EmitDeployCommand
             "DLL"
         );
         var storage = Arguments.Size("--storage", "Volume size per pod (kubernetes; default: 1Gi)");
+        var monitorPort = new Option<int?>("--monitor-port")
+        {
+            Description =
+                "Port for health checks and metrics; 0 for none (default: 9464 in containers, otherwise none)",
+            HelpName = "PORT",
+        };
+        monitorPort.Validators.Add(result =>
+        {
+            if (result.Tokens is [var token] && !ushort.TryParse(token.Value, out _))
+                result.AddError($"--monitor-port expects a port from 0 to 65535, found '{token.Value}'");
+        });
         var command = new Command(
             "emit-deploy",
             "Generate systemd, Kubernetes, Compose or Aspire files for a proved deployment"
@@ -60,6 +71,7 @@ internal static class EmitDeployCommand
         plan.AddTo(command);
         foreach (var option in new[] { name, keys, image, tool, application, mechanismsAt, storage })
             command.Add(option);
+        command.Add(monitorPort);
         command.SetAction(parse =>
             session.Run(
                 parse,
@@ -87,6 +99,7 @@ internal static class EmitDeployCommand
                                         : null
                                 ),
                             Storage = Arguments.Bytes(parse.GetValue(storage) ?? "1Gi"),
+                            MonitorPort = parse.GetValue(monitorPort),
                             Output = parse.GetRequiredValue(output),
                         }
                     )

@@ -1,6 +1,7 @@
 using Mommie.Api;
 using Mommie.Cluster;
 using Mommie.Cluster.Simulating;
+using Mommie.Cluster.Status;
 using Mommie.Gate;
 using Mommie.Tooling.Health;
 
@@ -49,6 +50,11 @@ internal interface IRenderer
 
     /// <summary>What <c>generate --explain</c> found, with the program's warnings.</summary>
     void Growth(IReadOnlyList<GrowthFinding> findings, IReadOnlyList<Diagnostic> diagnostics);
+
+    /// <summary>What <c>status</c> found.</summary>
+    /// <param name="report">The nodes.</param>
+    /// <param name="listsPeers">Whether text has a table of each node's peers.</param>
+    void Status(StatusReport report, bool listsPeers);
 
     /// <summary>What <c>doctor</c> found.</summary>
     void Health(HealthReport report);

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Mommie.Api;
 using Mommie.Cluster;
 using Mommie.Cluster.Simulating;
+using Mommie.Cluster.Status;
 using Mommie.Gate;
 using Mommie.Tooling.Health;
 
@@ -131,6 +132,15 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
                     json.WriteString("mend", finding.Fix);
                 }
             );
+        });
+
+    /// <inheritdoc/>
+    public void Status(StatusReport report, bool listsPeers) =>
+        Write(json =>
+        {
+            json.WriteString("verdict", VerdictOf(report.Code));
+            StatusDocument.Write(json, report);
+            WriteDiagnostics(json, report.Diagnostics);
         });
 
     /// <inheritdoc/>

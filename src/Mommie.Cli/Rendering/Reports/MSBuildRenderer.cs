@@ -1,6 +1,7 @@
 using Mommie.Api;
 using Mommie.Cluster;
 using Mommie.Cluster.Simulating;
+using Mommie.Cluster.Status;
 using Mommie.Gate;
 using Mommie.Tooling.Health;
 
@@ -73,6 +74,9 @@ internal sealed class MSBuildRenderer(TextWriter output) : IRenderer
             );
         Diagnostics(diagnostics, ExitCode.Ok);
     }
+
+    /// <inheritdoc/>
+    public void Status(StatusReport report, bool listsPeers) => Diagnostics(report.Diagnostics, report.Code);
 
     /// <inheritdoc/>
     public void Health(HealthReport report) => Diagnostics(report.Diagnostics, report.Code);

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Mommie.Api;
 using Mommie.Cluster;
 using Mommie.Cluster.Simulating;
+using Mommie.Cluster.Status;
 using Mommie.Gate;
 using Mommie.Tooling.Health;
 
@@ -49,6 +50,9 @@ internal sealed class SarifRenderer(TextWriter output) : IRenderer
     /// <inheritdoc/>
     public void Growth(IReadOnlyList<GrowthFinding> findings, IReadOnlyList<Diagnostic> diagnostics) =>
         Diagnostics(diagnostics, ExitCode.Ok);
+
+    /// <inheritdoc/>
+    public void Status(StatusReport report, bool listsPeers) => Diagnostics(report.Diagnostics, report.Code);
 
     /// <inheritdoc/>
     public void Health(HealthReport report) => Diagnostics(report.Diagnostics, report.Code);

@@ -1,6 +1,7 @@
 using Mommie.Api;
 using Mommie.Cluster;
 using Mommie.Cluster.Simulating;
+using Mommie.Cluster.Status;
 using Mommie.Gate;
 using Mommie.Tooling.Health;
 using Mommie.Tooling.Input;
@@ -156,6 +157,14 @@ internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
     {
         Diagnostics(diagnostics, ExitCode.Ok);
         GrowthText.Write(output, style, findings);
+    }
+
+    /// <inheritdoc/>
+    public void Status(StatusReport report, bool listsPeers)
+    {
+        foreach (var line in StatusText.Lines(report, listsPeers, style))
+            output.WriteLine(line);
+        Diagnostics(report.Diagnostics, report.Code);
     }
 
     /// <inheritdoc/>

@@ -1,0 +1,62 @@
+using System.CommandLine;
+using Mommie.Cluster.Status;
+
+namespace Mommie.Cli.Commands;
+
+/// <summary><c>mommie status DIR</c>: how the nodes of a key directory are doing on this machine.</summary>
+internal static class StatusCommand
+{
+    /// <summary>The command.</summary>
+    internal static Command Build(Session session)
+    {
+        var directory = Arguments.NoOption(
+            new Argument<string?>("DIR")
+            {
+                Description = "The key directory from `mommie keys`, or one node's subdirectory",
+                HelpName = "DIR",
+                Arity = ArgumentArity.ZeroOrOne,
+            }
+        );
+        var keys = new Option<string?>("--keys") { Description = "The same as DIR, as for `node`", HelpName = "DIR" };
+        var self = new Option<string[]>("--self")
+        {
+            Description = "Report only these principals (default: all in DIR)",
+            HelpName = "NAME,..",
+            DefaultValueFactory = _ => [],
+        };
+        var verbose = new Option<bool>("--verbose")
+        {
+            Description = "List each node's peers (default for a single node)",
+        };
+        var command = new Command("status", "Show the peers, lag, quotas and storage of running nodes")
+        {
+            directory,
+            keys,
+            self,
+            verbose,
+        };
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(directory) is { Tokens.Count: > 0 } == result.GetResult(keys) is not null)
+                result.AddError("status expects one key directory: DIR or --keys DIR");
+        });
+        command.SetAction(parse =>
+            session.Run(
+                parse,
+                renderer =>
+                {
+                    var report = new StatusSurvey(session.Terminal.Interrupted)
+                        .RunAsync(
+                            NodeDirectories.At(parse.GetValue(directory) ?? parse.GetRequiredValue(keys)!),
+                            [.. Arguments.Items(parse.GetRequiredValue(self))]
+                        )
+                        .GetAwaiter()
+                        .GetResult();
+                    renderer.Status(report, parse.GetValue(verbose) || report.Nodes.Count == 1);
+                    return report.Code;
+                }
+            )
+        );
+        return command;
+    }
+}

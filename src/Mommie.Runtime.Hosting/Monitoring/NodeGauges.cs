@@ -1,0 +1,66 @@
+using System.Diagnostics;
+using System.Diagnostics.Metrics;
+using Mommie.Runtime.Hosting.Nodes;
+
+namespace Mommie.Runtime.Hosting.Monitoring;
+
+/// <summary>The gauges that need a <see cref="NodeReport"/>. One inspection serves all gauges of a scrape.</summary>
+internal sealed class NodeGauges
+{
+    private static readonly TimeSpan MaxAge = TimeSpan.FromMilliseconds(500);
+
+    private readonly Func<NodeReport[]> inspect;
+    private readonly Lock reading = new();
+    private NodeReport[]? reports;
+    private long inspected;
+
+    private NodeGauges(Func<NodeReport[]> inspect) => this.inspect = inspect;
+
+    /// <summary>Adds the gauges to each node's meter, with which they end.</summary>
+    /// <param name="nodes">The nodes.</param>
+    /// <param name="inspect">Reports on them, in the same order.</param>
+    public static void Create(IReadOnlyList<Node> nodes, Func<NodeReport[]> inspect)
+    {
+        var gauges = new NodeGauges(inspect);
+        foreach (var (index, node) in nodes.Index())
+        {
+            Create(node.Counters.Meter, () => gauges.Latest()[index]);
+        }
+    }
+
+    private static void Create(Meter meter, Func<NodeReport> report)
+    {
+        meter.CreateObservableGauge("mommie.ready", () => NodeHealth.Readiness(report()).IsHealthy ? 1L : 0L);
+        meter.CreateObservableGauge("mommie.plan.revision", () => (long)report().Revision);
+        Gauge("mommie.progress", null, f => f.Progress.Select(v => Tagged(v.Value, "variable", v.Key)));
+        Gauge("mommie.peer.connected", null, f => Servers(f, peer => peer.IsConnected ? 1 : 0));
+        Gauge("mommie.peer.pending", "{statement}", f => Servers(f, peer => peer.Pending));
+        Gauge("mommie.peer.lag", "s", f => Servers(f, peer => peer.LagSeconds));
+        Gauge("mommie.quota.used", "By", f => [new(f.QuotaUsed.Values.DefaultIfEmpty().Max())]);
+        Gauge("mommie.quota.limit", "By", f => [new(f.QuotaBytes)]);
+
+        void Gauge(string name, string? unit, Func<NodeFigures, IEnumerable<Measurement<double>>> measure) =>
+            meter.CreateObservableGauge(name, () => report().Figures is { } figures ? measure(figures) : [], unit);
+    }
+
+    // A series for each client would be thousands.
+    private static IEnumerable<Measurement<double>> Servers(NodeFigures figures, Func<PeerReport, double> value) =>
+        figures.Peers.Where(peer => !peer.IsClient).Select(peer => Tagged(value(peer), "peer", peer.Name));
+
+    private static Measurement<double> Tagged(double value, string tag, string text) =>
+        new(value, new KeyValuePair<string, object?>(tag, text));
+
+    private NodeReport[] Latest()
+    {
+        lock (reading)
+        {
+            if (reports is null || Stopwatch.GetElapsedTime(inspected) > MaxAge)
+            {
+                reports = inspect();
+                inspected = Stopwatch.GetTimestamp();
+            }
+
+            return reports;
+        }
+    }
+}

@@ -1,0 +1,43 @@
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+
+namespace Mommie.Runtime.Hosting.Monitoring;
+
+/// <summary>A liveness or readiness check over the nodes of this process; the worst node decides.</summary>
+/// <param name="judge">Checks one node.</param>
+/// <param name="withoutNodes">The result while no node exists.</param>
+/// <param name="directory">Selects nodes by their key directory; null for all.</param>
+internal sealed class NodeHealthCheck(Func<NodeReport, NodeHealth> judge, HealthStatus withoutNodes, string? directory)
+    : IHealthCheck
+{
+    private const int MostReasons = 10;
+
+    /// <inheritdoc/>
+    public async Task<HealthCheckResult> CheckHealthAsync(
+        HealthCheckContext context,
+        CancellationToken cancellationToken = default
+    )
+    {
+        var reports = await Task.WhenAll(NodeMonitor.All.Where(IsSelected).Select(monitor => monitor.ReportsAsync()))
+            .WaitAsync(cancellationToken)
+            .ConfigureAwait(false);
+        var nodes = reports.SelectMany(report => report).Select(judge).ToList();
+        var errors = nodes.Select(node => node.Error).OfType<string>().ToList();
+        var warnings = nodes.SelectMany(node => node.Warnings).ToList();
+        return nodes.Count == 0 ? new(withoutNodes, "no node runs in this process")
+            : errors.Count > 0 ? HealthCheckResult.Unhealthy(Describe(errors))
+            : warnings.Count > 0 ? HealthCheckResult.Degraded(Describe(warnings))
+            : HealthCheckResult.Healthy();
+    }
+
+    private static string Describe(List<string> reasons) =>
+        string.Join("; ", reasons.Take(MostReasons))
+        + (reasons.Count > MostReasons ? $"; and {reasons.Count - MostReasons} more" : "");
+
+    private static string Normalised(string path) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+
+    private bool IsSelected(NodeMonitor monitor) =>
+        directory is null
+        || monitor
+            .Directories.Select(Normalised)
+            .Any(own => own == Normalised(directory) || Path.GetDirectoryName(own) == Normalised(directory));
+}
