@@ -18,6 +18,10 @@ internal sealed class ChunkQuota(Plan plan, HostLimits limits)
     /// <summary>What is left of it; negative if the last charge exceeded it.</summary>
     public long RoomOf(Principal payer) => AccountOf(payer).Limit - AccountOf(payer).Used;
 
+    /// <summary>The principals that are charged anything.</summary>
+    public IEnumerable<(Principal Payer, long Used, long Limit)> Usage =>
+        accounts.Where(a => a.Value.Used > 0).Select(a => (a.Key, a.Value.Used, a.Value.Limit));
+
     public void Charge(Principal payer, Content content) => AccountOf(payer).Add(content.Root);
 
     public void Refund(Principal payer, Content content) => AccountOf(payer).Remove(content.Root);

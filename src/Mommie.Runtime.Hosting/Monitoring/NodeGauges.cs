@@ -37,6 +37,7 @@ internal sealed class NodeGauges
         Gauge("mommie.peer.pending", "{statement}", f => Servers(f, peer => peer.Pending));
         Gauge("mommie.peer.lag", "s", f => Servers(f, peer => peer.LagSeconds));
         Gauge("mommie.quota.used", "By", f => [new(f.QuotaUsed.Values.DefaultIfEmpty().Max())]);
+        Gauge("mommie.quota.utilization", null, f => [new(f.Quotas().Select(q => q.Share()).DefaultIfEmpty().Max())]);
         Gauge("mommie.quota.limit", "By", f => [new(f.QuotaBytes)]);
 
         void Gauge(string name, string? unit, Func<NodeFigures, IEnumerable<Measurement<double>>> measure) =>

@@ -50,9 +50,8 @@ internal sealed record NodeHealth(string? Error, IReadOnlyList<string> Warnings)
             : [];
 
     private static IEnumerable<string> FullQuotas(NodeReport node, NodeFigures figures) =>
-        figures
-            .QuotaUsed.Where(issuer => issuer.Value >= NearlyFull * figures.QuotaBytes)
-            .Select(issuer =>
-                $"{issuer.Key} has used {100 * issuer.Value / figures.QuotaBytes}% of its quota at {node.Name}"
-            );
+        from quota in figures.Quotas()
+        where quota.Share() >= NearlyFull
+        let kind = figures.ChunkQuotas.Contains(quota) ? "chunk" : "statement"
+        select $"{quota.Name} has used {(long)(100 * quota.Share())}% of its {kind} quota at {node.Name}";
 }

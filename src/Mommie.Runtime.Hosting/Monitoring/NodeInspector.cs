@@ -50,6 +50,7 @@ internal sealed class NodeInspector(Node node)
             [.. node.Outboxes.Select(outbox => Peer(outbox, now))],
             node.Setup.Limits.IssuerBytes,
             (core as NodeCore)?.QuotaUsage().ToDictionary(u => u.Key.Name, u => u.Value) ?? [],
+            [.. node.Setup.Content?.Quota.Usage.Select(u => new QuotaReport(u.Payer.Name, u.Used, u.Limit)) ?? []],
             ProgressVariables
                 .Where(name => core.Value(name) is long)
                 .ToDictionary(name => name, name => (long)core.Value(name)!),

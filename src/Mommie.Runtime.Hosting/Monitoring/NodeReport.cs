@@ -52,6 +52,7 @@ internal sealed record NodeReport(
 /// <param name="Peers">Everybody that it may talk to.</param>
 /// <param name="QuotaBytes">The quota of each issuer.</param>
 /// <param name="QuotaUsed">The bytes charged to each issuer that has any.</param>
+/// <param name="ChunkQuotas">The large values charged to each principal that has any.</param>
 /// <param name="Progress">Those of <see cref="NodeInspector.ProgressVariables"/> that it has.</param>
 /// <param name="HeldStatements">The statements in its core.</param>
 /// <param name="WaitingCalls">The calls that no transition has taken.</param>
@@ -60,11 +61,23 @@ internal sealed record NodeFigures(
     IReadOnlyList<PeerReport> Peers,
     long QuotaBytes,
     IReadOnlyDictionary<string, long> QuotaUsed,
+    IReadOnlyList<QuotaReport> ChunkQuotas,
     IReadOnlyDictionary<string, long> Progress,
     long HeldStatements,
     int WaitingCalls,
     StorageReport? Storage
-);
+)
+{
+    /// <summary>Every quota that is in use, for statements or for chunks.</summary>
+    public IEnumerable<QuotaReport> Quotas() =>
+        QuotaUsed.Select(issuer => new QuotaReport(issuer.Key, issuer.Value, QuotaBytes)).Concat(ChunkQuotas);
+}
+
+/// <summary>How many bytes of a quota a principal uses.</summary>
+internal sealed record QuotaReport(string Name, long Used, long Limit)
+{
+    public double Share() => (double)Used / Math.Max(Limit, 1);
+}
 
 /// <summary>A peer as one node sees it.</summary>
 /// <param name="Name">The principal.</param>

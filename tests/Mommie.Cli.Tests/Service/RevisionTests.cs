@@ -39,6 +39,8 @@ public sealed class RevisionTests
             )
         );
 
+        Assert.Contains("of its statement quota at s1", Tool.Run("status", cluster.Keys).Output);
+
         await RestartAsync(3, "--limit", "IssuerBytes=default");
         Assert.DoesNotContain("s1 rang(2)", await ExpectAsync(cluster, "s1 heard(4)", "s1 rang(4)"));
         Assert.Equal(0, cluster.Status("s2").GetProperty("revision").GetInt32());

@@ -24,7 +24,7 @@ internal static class PlanChanges
                     "nonRepudiation" => "[Non-repudiation] changed",
                     "dissemination" => "[Dissemination] changed in more than its timeouts",
                     "batching" => "[Batching] changed in more than its sizes and delays",
-                    "digests" => "[References] changed",
+                    "digests" or "chunking" => "[References] changed",
                     _ => $"`{property}` in the plan changed",
                 }
             )

@@ -45,6 +45,17 @@ internal static class StatusDocument
         Numbers(json, "quotaUsed", figures?.QuotaUsed);
         JsonRenderer.List(
             json,
+            "chunkQuotas",
+            figures?.ChunkQuotas ?? [],
+            quota =>
+            {
+                json.WriteString("name", quota.Name);
+                json.WriteNumber("used", quota.Used);
+                json.WriteNumber("limit", quota.Limit);
+            }
+        );
+        JsonRenderer.List(
+            json,
             "peers",
             figures?.Peers ?? [],
             peer =>

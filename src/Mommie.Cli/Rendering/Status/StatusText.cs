@@ -56,7 +56,7 @@ internal static class StatusText
             ),
             ("LAG>", node => Number(report.LagOf(node))),
             ("PENDING>", Figure(f => Number(f.Peers.Sum(peer => peer.Pending)))),
-            ("QUOTA>", Figure(f => Percent(f.QuotaUsed.Values.DefaultIfEmpty().Max(), f))),
+            ("QUOTA>", Figure(f => Fullest(f.Quotas()))),
             ("WAL>", Figure(f => f.Storage is { } storage ? Words.Bytes(storage.LogBytes) : null)),
             ("SNAPSHOT>", Figure(f => f.Storage is { SnapshotBytes: > 0 and var bytes } ? Words.Bytes(bytes) : null)),
         ];
@@ -85,8 +85,9 @@ internal static class StatusText
     private static IEnumerable<string> Peers(NodeFigures figures, Style style)
     {
         var table = new Table("PEER", "LINK", "PENDING>", "BYTES>", "OLDEST>", "QUOTA>");
+        var quotas = figures.Quotas().ToLookup(quota => quota.Name);
         var peers = figures
-            .Peers.Where(p => !p.IsClient || p.IsConnected || p.Pending > 0 || figures.QuotaUsed.ContainsKey(p.Name))
+            .Peers.Where(p => !p.IsClient || p.IsConnected || p.Pending > 0 || quotas.Contains(p.Name))
             .ToList();
         foreach (var peer in peers)
             table.Add(
@@ -98,7 +99,7 @@ internal static class StatusText
                     Words.Number(peer.Pending),
                     Words.Bytes(peer.PendingBytes),
                     peer.Pending == 0 ? None : $"{Words.Seconds(peer.LagSeconds)} s",
-                    Percent(figures.QuotaUsed.GetValueOrDefault(peer.Name), figures),
+                    Fullest(quotas[peer.Name]),
                 ],
                 1,
                 peer.IsConnected ? style.Good : style.Doubtful
@@ -108,5 +109,6 @@ internal static class StatusText
 
     private static string? Number(long? value) => value is { } number ? Words.Number(number) : null;
 
-    private static string Percent(long used, NodeFigures figures) => $"{100 * used / Math.Max(figures.QuotaBytes, 1)}%";
+    private static string Fullest(IEnumerable<QuotaReport> quotas) =>
+        $"{(long)(100 * quotas.Select(quota => quota.Share()).DefaultIfEmpty().Max())}%";
 }
