@@ -73,8 +73,10 @@ stop() {
 # call NAME METHOD PATH: retries on status 503, which an election may cause.
 call() { step curl -sS --fail --max-time 20 --retry 3 -X "$2" "${addresses[$1]}$3"; }
 
-serve all
+serve all --monitor 127.0.0.1:19464
 call all PUT /colour/red
+step curl -sS --fail --max-time 20 http://127.0.0.1:19464/metrics
+says mommie_
 stop all TERM
 for replica in r1 r2 r3; do serve $replica --replica $replica; done
 call r2 GET /colour

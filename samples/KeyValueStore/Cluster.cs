@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using System.Runtime.InteropServices;
 
 namespace KeyValueStore;
@@ -22,8 +23,8 @@ internal static class Cluster
         string[] clients = line.Clients.Length > 0 ? ["--clients", string.Join(',', line.Clients)] : [];
         List<Process> processes =
         [
-            .. replicas.Select(name => Start(name, ["replica", name], line)),
-            Start("the gateway", ["gateway", "--http", line.Http, .. clients], line),
+            .. replicas.Select((name, i) => Start(name, ["replica", name, .. Monitor(line, i + 1)], line)),
+            Start("the gateway", ["gateway", "--http", line.Http, .. clients, .. Monitor(line, 0)], line),
         ];
         await Task.WhenAny(signalled.Task, Task.WhenAll(processes.Select(p => p.WaitForExitAsync())));
         var exitCodes = await Task.WhenAll(processes.Select(StopAsync));
@@ -35,6 +36,9 @@ internal static class Cluster
             signalled.TrySetResult();
         }
     }
+
+    private static string[] Monitor(Line line, int offset) =>
+        line.Monitor is { } first ? ["--monitor", $"{new IPEndPoint(first.Address, first.Port + offset)}"] : [];
 
     private static Process Start(string what, string[] arguments, Line line)
     {

@@ -1,3 +1,4 @@
+using System.Net;
 using Mommie.Replication;
 using Mommie.Runtime.Nodes;
 
@@ -20,6 +21,7 @@ internal sealed record Line(string[] Words)
         --protocol raft|pbft       the protocol of new keys [raft]
         --addresses HOST:PORT,..   the replicas' addresses in new keys, or only the first [127.0.0.1:7101]
         --clients NAME,..          the gateway's clients [c1,c2,c3,c4]
+        --monitor IP:PORT          serves /health/live, /health/ready and /metrics; `start` uses a port per process [off]
         """;
 
     /// <summary>The option by which <c>start</c> tells its processes to stop when their standard input ends.</summary>
@@ -35,6 +37,8 @@ internal sealed record Line(string[] Words)
 
     public string[] Clients { get; init; } = [];
 
+    public IPEndPoint? Monitor { get; init; }
+
     public bool IsSupervised { get; init; }
 
     public static Line Read(string[] args) => Read(new([]), args);
@@ -49,6 +53,8 @@ internal sealed record Line(string[] Words)
             ["--protocol", "pbft", .. var rest] => Read(line with { Protocol = ReplicationProtocol.Pbft }, rest),
             ["--addresses", var list, .. var rest] => Read(line with { Addresses = list.Split(',') }, rest),
             ["--clients", var list, .. var rest] => Read(line with { Clients = list.Split(',') }, rest),
+            ["--monitor", var text, .. var rest] when IPEndPoint.TryParse(text, out var address) && address.Port > 0 =>
+                Read(line with { Monitor = address }, rest),
             [SupervisedOption, .. var rest] => Read(line with { IsSupervised = true }, rest),
             // Everything after it is a word, so that a value may begin with it.
             ["--", .. var rest] => line with { Words = [.. line.Words, .. rest] },

@@ -1,6 +1,10 @@
+using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Mommie.Runtime.Hosting;
+using OpenTelemetry;
+using OpenTelemetry.Metrics;
 
 namespace KeyValueStore;
 
@@ -16,6 +20,18 @@ internal static class StoreHost
             // What keeps a host from starting is also thrown, and Program.cs prints it.
             .AddFilter("Microsoft.Extensions.Hosting", LogLevel.None);
         StoreCodec.AddTo(builder.Services);
+        if (line.Monitor is { } address)
+        {
+            builder
+                .Services.AddSingleton(_ =>
+                    Sdk.CreateMeterProviderBuilder()
+                        .AddMeter(MommieMonitoring.MeterName, "System.Runtime")
+                        .AddPrometheusExporter()
+                        .Build()
+                )
+                .AddMommieMonitoring(address, app => app.UseOpenTelemetryPrometheusScrapingEndpoint());
+        }
+
         if (line.IsSupervised)
         {
             builder.Services.AddHostedService<StopAtEndOfInput>();

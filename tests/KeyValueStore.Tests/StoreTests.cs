@@ -16,8 +16,11 @@ public sealed class StoreTests
     {
         TestTier.Sample(protocol, "raft");
         await using var store = new RunningStore();
-        await store.StartAsync("--protocol", protocol, "--addresses", Scratch.FreeAddress());
+        var monitor = Scratch.FreeAddress();
+        await store.StartAsync("--protocol", protocol, "--addresses", Scratch.FreeAddress(), "--monitor", monitor);
         await AssertRoutesAsync(store.Http, largest: 1 << 20);
+        Assert.StartsWith("Healthy", await store.Http.GetStringAsync($"http://{monitor}/health/live", Cancel));
+        Assert.Contains("mommie_", await store.Http.GetStringAsync($"http://{monitor}/metrics", Cancel));
         store.Kill("r1");
         await PutUntilStoredAsync(store.Http, "colour", "blue");
 

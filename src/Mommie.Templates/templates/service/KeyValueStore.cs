@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Mommie.Replication;
 using Mommie.Runtime.Wire;
 
 namespace Service1;

@@ -1,14 +1,10 @@
+using System.Net;
 using Microsoft.AspNetCore.Http.Features;
-using Mommie.Replication;
-using Mommie.Runtime.Hosting;
 using Service1;
 
 var builder = WebApplication.CreateBuilder(args);
-var options = new ReplicationOptions
-{
-    Keys = builder.Configuration["keys"] ?? "keys",
-    Replica = builder.Configuration["replica"],
-};
+var config = builder.Configuration;
+var options = new ReplicationOptions { Keys = config["keys"] ?? "keys", Replica = config["replica"] };
 if (args is ["keys", var protocol, .. var addresses])
 {
     ServiceKeys.Create(options.Keys, Enum.Parse<ReplicationProtocol>(protocol, ignoreCase: true), addresses);
@@ -19,6 +15,10 @@ if (options.Replica is null && !Directory.Exists(options.Keys))
 
 builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning).AddFilter("Mommie", LogLevel.Warning);
 builder.Services.AddReplica<KeyValueStore, Command, Answer>(options).AddReplicatedClient<Command, Answer>(options);
+if (config["monitor"] is { } monitor)
+    builder
+        .Services.AddMommieMonitoring(IPEndPoint.Parse(monitor), m => m.UseOpenTelemetryPrometheusScrapingEndpoint())
+        .AddSingleton(Sdk.CreateMeterProviderBuilder().AddMeter("Mommie.*").AddPrometheusExporter().Build());
 var app = builder.Build();
 var client = app.Services.GetRequiredService<ReplicatedClient<Command, Answer>>();
 app.MapGet("/{key}", (HttpRequest request) => InvokeAsync(request, path => new Get(path[^1])));
