@@ -36,8 +36,8 @@ internal sealed class ServiceConnection : IAsyncDisposable
     {
         (protocol, this.logger, timeout) = (keys.Protocol, logger, options.Timeout);
         (Clients, ReplicaCount) = (names, keys.Replicas.Count);
-        maxCallBytes = options.Limits.CallBytes - OverheadBytes;
-        gateway = OpenGateway(keys, options);
+        (gateway, var limits) = OpenGateway(keys, options);
+        maxCallBytes = limits.CallBytes - OverheadBytes;
         batcher = new(
             [.. names.Select(name => (Lane)(op => SubmitAsync(new(name), op)))],
             Math.Min(MaxBatchBytes, maxCallBytes)
@@ -77,7 +77,8 @@ internal sealed class ServiceConnection : IAsyncDisposable
         return gateway.DisposeAsync();
     }
 
-    private ClientGateway OpenGateway(ServiceDirectory keys, ReplicationOptions options)
+    // The limits are those in effect: the plan may override the options.
+    private (ClientGateway Gateway, HostLimits Limits) OpenGateway(ServiceDirectory keys, ReplicationOptions options)
     {
         var setups = new List<NodeSetup>();
         try
@@ -98,7 +99,7 @@ internal sealed class ServiceConnection : IAsyncDisposable
                 );
             }
 
-            return new(setups);
+            return (new(setups), setups[0].Limits);
         }
         catch
         {
