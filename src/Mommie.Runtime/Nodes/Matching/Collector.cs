@@ -19,6 +19,10 @@ internal sealed class Collector(NodeCore core)
     private const int MinWork = 32;
     private const int BytesPerUnit = 1024;
 
+    // A dead statement pins the content of its Merkle roots. Naming content is cheap, so its weight has a limit.
+    private const int ContentBytesPerUnit = 8192;
+    private const int MaxContentUnits = 256;
+
     // Under pressure a sweep of up to this many items starts at once. A larger one is delayed, lest a Byzantine node with a
     // full quota force one in every turn.
     private const int SmallSweep = 1024;
@@ -58,7 +62,12 @@ internal sealed class Collector(NodeCore core)
         }
     }
 
-    internal void NoteHeld(WireStatement statement) => Note(1 + (statement.Record.Length / BytesPerUnit));
+    internal void NoteHeld(WireStatement statement)
+    {
+        var contentBytes = core.Chunks?.RootsOf(statement) is { Count: > 0 } roots ? roots.Sum(r => r.Id.Length) : 0;
+        var contentUnits = (int)Math.Min(contentBytes / ContentBytesPerUnit, MaxContentUnits);
+        Note(1 + (statement.Record.Length / BytesPerUnit) + contentUnits);
+    }
 
     internal void NoteFiring()
     {
