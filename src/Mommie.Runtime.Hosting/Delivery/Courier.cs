@@ -371,7 +371,8 @@ internal sealed class Courier
 
     private void Settled(Outbox outbox, Publication publication, Refusal? refusal)
     {
-        if (refusal is not null && refusals.Allows(loop.Now))
+        // Other refusals end a publication only if it has been retired meanwhile, which is no fault.
+        if (refusal == Refusal.Invalid && refusals.Allows(loop.Now))
         {
             HostLog.RefusedThere(logger, me, outbox.Verifier);
         }
