@@ -7,16 +7,16 @@ namespace Mommie.Simulation;
 /// <summary>How a Byzantine node serves content: correctly, or by withholding, denying or corrupting some of it.</summary>
 internal sealed class ChunkFaults(Dice dice)
 {
-    private readonly double share = dice.Next(3) switch
-    {
-        0 => 0,
-        1 => 1,
-        _ => dice.Share(),
-    };
-    private readonly Fault fault = (Fault)dice.Next(3);
+    // Each corrupt chunk costs a connection. Without a limit, a run would spend its steps on reconnecting.
+    private const int MaxFaults = 16;
+
+    private readonly bool withholdsAll = dice.Next(8) == 0;
+    private readonly double share = dice.Share();
+    private int faultsLeft = dice.Next(2) == 0 ? 0 : dice.Next(MaxFaults);
 
     private enum Fault
     {
+        None,
         Withhold,
         Deny,
         Corrupt,
@@ -32,18 +32,23 @@ internal sealed class ChunkFaults(Dice dice)
             var frame = rest.Slice(FrameBuffer.LengthSize, BinaryPrimitives.ReadInt32LittleEndian(rest));
             rest = rest[(FrameBuffer.LengthSize + frame.Length)..];
             var kind = (FrameKind)frame[0];
-            var isFaulty = kind is FrameKind.Chunk or FrameKind.Value && frame.Length > 1 && dice.Chance(share);
-            if (isFaulty && fault == Fault.Corrupt)
+            var fault = kind is FrameKind.Chunk or FrameKind.Value && frame.Length > 1 ? NextFault() : Fault.None;
+            if (fault == Fault.Corrupt)
             {
                 frame[dice.Next(1, frame.Length)] ^= 1;
             }
 
-            if (!isFaulty || fault != Fault.Withhold)
+            if (fault != Fault.Withhold)
             {
                 var start = output.Begin(kind);
-                output.Write(isFaulty && fault == Fault.Deny ? [] : frame[1..]);
+                output.Write(fault == Fault.Deny ? [] : frame[1..]);
                 output.End(start);
             }
         }
     }
+
+    private Fault NextFault() =>
+        withholdsAll ? Fault.Withhold
+        : dice.Chance(share) && faultsLeft-- > 0 ? Fault.Withhold + dice.Next(3)
+        : Fault.None;
 }

@@ -27,7 +27,7 @@ public sealed class DurableChunkTests : IAsyncDisposable
     private string Keys => Path.Combine(root, "keys");
 
     [Fact]
-    public async Task A_node_that_missed_everything_catches_up_under_load()
+    public async Task A_node_that_missed_everything_catches_up_under_load_and_its_disk_stays_bounded()
     {
         var limits = new HostLimits { LogBytes = 16 << 10 };
         var a = await StartAsync("a", Keys, limits);
@@ -49,6 +49,7 @@ public sealed class DurableChunkTests : IAsyncDisposable
 
         b = await StartAsync("b", Keys, limits);
         Assert.Equal(state, (await b.StatusAsync()).ApplicationState);
+        await UntilAsync(() => Task.FromResult(PackBytes("b") < 2.1 * Pages * Mirror.PageBytes));
     }
 
     [Fact]
@@ -103,10 +104,13 @@ public sealed class DurableChunkTests : IAsyncDisposable
 
     private static async Task UntilAsync(Func<Task<bool>> holds)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(TestTier.Size(1, 5)));
         while (!await holds())
             await Task.Delay(20, patience.Token);
     }
+
+    private long PackBytes(string name) =>
+        new DirectoryInfo(Path.Combine(Keys, name, "chunks")).GetFiles().Sum(file => file.Length);
 
     // What a crash would leave. The running node has its files locked, which cp does not mind.
     private async Task<string> CopyAsync(string name)

@@ -22,7 +22,7 @@ internal static class Mirror
 
         NODE Peer IN P {
           VAR Int applied <- 0;
-          VAR Int pages <- 0;
+          VAR Int forgotten <- -1;
           INPUT change(Int first, Int count);
           INPUT send(Int id, SET<Blob> blobs);
           INPUT forward(Int id);
@@ -33,13 +33,13 @@ internal static class Mirror
           ON change(first, count)
           @@{
             applied <- applied + 1;
-            Int total <- overwrite(applied, first, count);
-            pages <- total;
+            Int pages <- overwrite(applied, first, count);
             PUBLISH [ME, P, NOONE] Checkpoint(applied, snapshot());
           @@}
 
           TRANSITION Follow
           WHEN [p P == 1, _, _] Checkpoint k
+          WHERE k.n >= applied
           @@{
             IF (k.n > applied) { applied <- k.n; restore(k.s); }
             RETIRE [_, _, _] Checkpoint old {{ WHERE old.n < applied; }};
@@ -51,7 +51,7 @@ internal static class Mirror
 
           TRANSITION Get
           WHEN [p P == 1, _, P] Note note
-          WHERE p != ME
+          WHERE p != ME && note.id > forgotten
           @@{ EMIT got(note.id, note.blobs); @@}
 
           TRANSITION Pass
@@ -60,7 +60,10 @@ internal static class Mirror
 
           TRANSITION Forget
           ON forget(id)
-          @@{ RETIRE [_, _, _] Note note {{ WHERE note.id == id; }}; @@}
+          @@{
+            forgotten <- MAX({ forgotten, id });
+            RETIRE [_, _, _] Note note {{ WHERE note.id <= id; }};
+          @@}
         }
         """;
 

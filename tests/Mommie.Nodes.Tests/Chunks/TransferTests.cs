@@ -1,5 +1,7 @@
 using Mommie.Runtime;
+using Mommie.Runtime.Hosting.Chunks.Fetching;
 using Mommie.Runtime.Hosting.Connections;
+using Mommie.Runtime.Wire;
 using Mommie.Runtime.Wire.Chunks;
 using Mommie.Tests;
 using Xunit;
@@ -168,6 +170,36 @@ public sealed class TransferTests
     }
 
     [Fact]
+    public void Content_leaves_memory_when_nothing_names_it()
+    {
+        using var peers = Linked("a b");
+        peers.Call("a", $"send(1, {{{Mirror.Blob(1, 9000)}}})");
+        peers.Run(1000);
+        var root = ((IChunk)new Page(peers.Frames.Single(f => f.Kind == FrameKind.Value).Content.AsMemory(4))).Id;
+        peers.Outputs.Clear();
+        Assert.True(Has("a") && Has("b"));
+
+        // Dead matches and fired instances name it until they are swept, which further work brings about.
+        for (var id = 2; id < 100; id++)
+        {
+            peers.Call("a", $"send({id}, {{short}})");
+            peers.Run(10);
+            peers.Call("a", $"forget({id})");
+            peers.Call("b", $"forget({id})");
+        }
+
+        peers.Run(1000);
+        Assert.False(Has("a"));
+        Assert.False(Has("b"));
+
+        bool Has(string name)
+        {
+            GC.Collect();
+            return peers[name].Setup.Content!.Store.FindChunk(root) is not null;
+        }
+    }
+
+    [Fact]
     public void Mutated_chunk_frames_change_no_value_and_stop_no_node()
     {
         using var peers = Linked("a b");
@@ -194,6 +226,26 @@ public sealed class TransferTests
             o => Assert.Equal($"{{{blobs[(long)o.Call.Arguments[0]]}}}", Show.Text(o.Call.Arguments[1]))
         );
         Assert.Equal(peers.StateOf("a"), peers.StateOf("b"));
+    }
+
+    [Fact]
+    public void A_second_tree_over_the_same_pages_is_discarded()
+    {
+        var pages = Enumerable.Range(0, 3).Select(IChunk (i) => new Page(new byte[5000 + i])).ToArray();
+        var lopsided = new Branch(2, [new Branch(1, pages[..1]), new Branch(1, pages[1..])]);
+
+        Assert.NotNull(Download(MerkleTree.Build(pages)));
+        Assert.Null(Download(lopsided));
+
+        static IChunk? Download(IChunk root)
+        {
+            var (served, source) = (new ChunkStore([], isSimulated: true), new Source(new("a")));
+            served.Add(root);
+            var transfer = new Transfer(new(root.Id, "State"), new([]), default);
+            while (transfer.Next(source, default) is { } id && served.FindChunk(id) is { } chunk)
+                Assert.True(transfer.Accept(id, chunk.Level, chunk.Bytes.Span, source, default));
+            return transfer.Assemble();
+        }
     }
 
     [Fact]
