@@ -199,7 +199,15 @@ public sealed class ReplicaCore : NodeCore, IReplica
             PrePrepareStatements.IndexBy(each => (each.Record.N, each.Record.M, each.Record.V));
         NewViewStatementsByV = NewViewStatements.IndexBy(each => each.Record.V);
         ViewChangeByVByV = ViewChangeByV.IndexBy(each => each.Part.V);
-        LastBound = new(this, () => this.Last, (own, now) => own > now, true, LastChanges);
+        LastBound =
+            new(
+                this,
+                () => this.Last,
+                each => checked(this.Last[each]),
+                (own, now) => own > now,
+                true,
+                LastChanges
+            );
         StableBound = new(this, each => checked(this.Stable), (own, now) => own > now, true, StableChanges);
         ValueBound =
             new(
@@ -209,7 +217,15 @@ public sealed class ReplicaCore : NodeCore, IReplica
                 false,
                 StableChanges
             );
-        LastBound_ = new(this, () => this.Last, (own, now) => own <= now, false, LastChanges);
+        LastBound_ =
+            new(
+                this,
+                () => this.Last,
+                each => checked(this.Last[each]),
+                (own, now) => own <= now,
+                false,
+                LastChanges
+            );
         AssignTransition = new(this, "Assign", 103);
         AcceptPrePrepareTransition = new(this, "AcceptPrePrepare", 117);
         PreparedTransition = new(this, "Prepared", 127);
@@ -1509,6 +1525,12 @@ internal sealed class ReplicaRequestTimeoutMatch(ReplicaCore node, Held<Request>
             }
 
             v = node.View;
+            if (base.IsSpent((c, req, v)))
+            {
+                WaitFor(node.ViewChanges);
+                return;
+            }
+
             if (Choose((c, req, v)))
             {
                 return;

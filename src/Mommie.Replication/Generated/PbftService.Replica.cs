@@ -337,10 +337,33 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         ViewChangeByV = ViewChangeStatements.GroupBy(whole => ViewChangePartV.Of(whole));
         ViewChangeByVByV = ViewChangeByV.IndexBy(each => each.Part.V);
         NewViewStatementsByV = NewViewStatements.IndexBy(each => each.Record.V);
-        LastBound = new(this, () => this.Last, (own, now) => own > now, true, LastChanges);
+        LastBound =
+            new(
+                this,
+                () => this.Last,
+                each => checked(this.Last[each]),
+                (own, now) => own > now,
+                true,
+                LastChanges
+            );
         ValueBound =
-            new(this, each => checked(this.Last[each] + 1L), (own, now) => own <= now, false, LastChanges);
-        QueuedBound = new(this, () => this.Queued, (own, now) => own > now, true, QueuedChanges);
+            new(
+                this,
+                () => this.Last,
+                each => checked(this.Last[each] + 1L),
+                (own, now) => own <= now,
+                false,
+                LastChanges
+            );
+        QueuedBound =
+            new(
+                this,
+                () => this.Queued,
+                each => checked(this.Queued[each]),
+                (own, now) => own > now,
+                true,
+                QueuedChanges
+            );
         SizeBound =
             new(this, each => checked(this.Queue_.Size), (own, now) => own < now, false, QueueChanges);
         StableBound = new(this, each => checked(this.Stable), (own, now) => own > now, true, StableChanges);
@@ -375,12 +398,28 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         StableBound_ =
             new(this, each => checked(this.Stable), (own, now) => own <= now, false, StableChanges);
         FloorBound__ = new(this, each => checked(this.Floor), (own, now) => own < now, false, FloorChanges);
-        LastBound_ = new(this, () => this.Last, (own, now) => own <= now, false, LastChanges);
+        LastBound_ =
+            new(
+                this,
+                () => this.Last,
+                each => checked(this.Last[each]),
+                (own, now) => own <= now,
+                false,
+                LastChanges
+            );
         ValueBound_____ =
-            new(this, each => checked(this.Last[each] + 1L), (own, now) => own > now, true, LastChanges);
+            new(
+                this,
+                () => this.Last,
+                each => checked(this.Last[each] + 1L),
+                (own, now) => own > now,
+                true,
+                LastChanges
+            );
         ValueBound______ =
             new(
                 this,
+                () => this.Forwarded,
                 each => checked(this.Forwarded.GetValueOrDefault(each, 0L)),
                 (own, now) => own <= now,
                 false,
@@ -389,6 +428,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         ValueBound_______ =
             new(
                 this,
+                () => this.Forwarded,
                 each => checked(this.Forwarded.GetValueOrDefault(each, 0L)),
                 (own, now) => own > now,
                 true,
@@ -1507,6 +1547,12 @@ internal sealed class ReplicaProposeMatch(ReplicaCore node)
             }
 
             k = node.Votes;
+            if (base.IsSpent(k))
+            {
+                WaitFor(node.VotesChanges);
+                return;
+            }
+
             if (Choose(k))
             {
                 return;
@@ -1666,6 +1712,12 @@ internal sealed class ReplicaAcceptProposalMatch(ReplicaCore node, Held<Prepare>
             }
 
             k = node.Votes;
+            if (base.IsSpent((p, k)))
+            {
+                WaitFor(node.VotesChanges);
+                return;
+            }
+
             if (Choose((p, k)))
             {
                 return;
@@ -1774,6 +1826,12 @@ internal sealed class ReplicaSecondMatch(ReplicaCore node, Group<Prepare, Prepar
             }
 
             k = node.Votes;
+            if (base.IsSpent((p, k)))
+            {
+                WaitFor(node.VotesChanges);
+                return;
+            }
+
             if (Choose((p, k)))
             {
                 return;
@@ -3293,6 +3351,12 @@ internal sealed class ReplicaReprepareMatch(ReplicaCore node, Group<Prepare, Pre
             }
 
             k = node.Votes;
+            if (base.IsSpent((p, k)))
+            {
+                WaitFor(node.VotesChanges);
+                return;
+            }
+
             if (Choose((p, k)))
             {
                 return;

@@ -257,31 +257,73 @@ internal sealed class ReplicaCore : NodeCore, IReplica
             Hold(new StatementTable<Appended>(this, 11, formats.Appended) { RetiresOwn = true, CanBeSaid = CanBeSaidAppended });
         PreVoteByRecord = PreVoteStatements.GroupBy(whole => whole);
         VoteByRecord = VoteStatements.GroupBy(whole => whole);
-        PolledBound = new(this, () => this.Polled, (own, now) => own > now, true, PolledChanges);
+        PolledBound =
+            new(
+                this,
+                () => this.Polled,
+                each => checked(this.Polled[each]),
+                (own, now) => own > now,
+                true,
+                PolledChanges
+            );
         BeatBound = new(this, each => checked(this.Beat), (own, now) => own <= now, false, BeatChanges);
         BeatBound_ = new(this, each => checked(this.Beat), (own, now) => own > now, true, BeatChanges);
         ValueBound =
             new(
                 this,
+                () => this.Seen,
                 each => checked(this.Seen.GetValueOrDefault(each, 0L)),
                 (own, now) => own > now,
                 true,
                 SeenChanges
             );
-        SettledBound = new(this, () => this.Settled, (own, now) => own > now, true, SettledChanges);
-        LastBound = new(this, () => this.Last, (own, now) => own > now, true, LastChanges);
+        SettledBound =
+            new(
+                this,
+                () => this.Settled,
+                each => checked(this.Settled[each]),
+                (own, now) => own > now,
+                true,
+                SettledChanges
+            );
+        LastBound =
+            new(
+                this,
+                () => this.Last,
+                each => checked(this.Last[each]),
+                (own, now) => own > now,
+                true,
+                LastChanges
+            );
         MatchedBound =
             new(this, each => checked(this.Matched), (own, now) => own > now, true, MatchedChanges);
         ValueBound_ =
             new(
                 this,
+                () => this.Acked,
                 each => checked(this.Acked.GetValueOrDefault(each, 0L)),
                 (own, now) => own > now,
                 true,
                 AckedChanges
             );
-        LastBound_ = new(this, () => this.Last, (own, now) => own <= now, false, LastChanges);
-        LastBound__ = new(this, () => this.Last, (own, now) => own >= now, true, LastChanges);
+        LastBound_ =
+            new(
+                this,
+                () => this.Last,
+                each => checked(this.Last[each]),
+                (own, now) => own <= now,
+                false,
+                LastChanges
+            );
+        LastBound__ =
+            new(
+                this,
+                () => this.Last,
+                each => checked(this.Last[each]),
+                (own, now) => own >= now,
+                true,
+                LastChanges
+            );
         TimeoutTransition = new(this, "Timeout", 207, isDelayed: true);
         GrantPreVoteTransition = new(this, "GrantPreVote", 225);
         CampaignTransition = new(this, "Campaign", 238);
@@ -1342,6 +1384,12 @@ internal sealed class ReplicaTimeoutMatch(ReplicaCore node)
 
             n = node.Beat;
             k = node.Round;
+            if (base.IsSpent((t, n, k)))
+            {
+                WaitFor(node.TermChanges, node.BeatChanges, node.RoundChanges);
+                return;
+            }
+
             if (Choose((t, n, k)))
             {
                 return;
@@ -2358,6 +2406,12 @@ internal sealed class ReplicaAssignMatch(ReplicaCore node, Held<Request> given1)
             }
 
             t = node.Term;
+            if (base.IsSpent((c, q, t)))
+            {
+                WaitFor(node.TermChanges);
+                return;
+            }
+
             if (Choose((c, q, t)))
             {
                 return;

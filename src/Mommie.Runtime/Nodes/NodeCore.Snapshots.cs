@@ -7,7 +7,6 @@ namespace Mommie.Runtime.Nodes;
 // derives its own again in the same way, so both continue alike.
 public abstract partial class NodeCore
 {
-    private readonly List<Waiting> waitLists = [];
     private CoreState? state;
 
     /// <inheritdoc/>
@@ -90,8 +89,6 @@ public abstract partial class NodeCore
         return state?.Outputs.Read(ref reader);
     }
 
-    internal void Register(Waiting waitList) => waitLists.Add(waitList);
-
     internal StatementTable? FindTable(int recordType) => TableOf(recordType);
 
     internal void Resume(TimeSpan now, NodeCounters counters)
@@ -165,7 +162,7 @@ public abstract partial class NodeCore
 
     private void ClearMatches()
     {
-        waitLists.ForEach(waitList => waitList.Clear());
+        WaitLists.Clear();
         changes.Clear();
         timers.Clear();
         Budgets.Clear();

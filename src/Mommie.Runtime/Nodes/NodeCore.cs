@@ -129,6 +129,8 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge
 
     internal JoinQuotas JoinQuotas { get; }
 
+    internal WaitLists WaitLists { get; } = new();
+
     internal Collector Collector { get; }
 
     internal bool IsInitialised => isInitialised;
@@ -269,6 +271,11 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge
             {
                 Collector.Collect();
                 DropIdleTimers();
+                if (!ReplaysFormat2)
+                {
+                    WaitLists.SweepIfDue();
+                }
+
                 return false;
             }
 

@@ -184,12 +184,17 @@ public sealed class ValueMap<TKey, TValue>
         return builder.ToMap();
     }
 
-    /// <summary>Whether it is quickly seen that another map differs in the value of one key alone.</summary>
-    internal bool DiffersOnlyAt(ValueMap<TKey, TValue> other, out TKey key)
+    /// <summary>The keys whose values differ in an earlier version of the map; null if it has gained keys or was built anew.</summary>
+    internal List<TKey>? ChangedKeys(ValueMap<TKey, TValue> earlier)
     {
-        var position = ReferenceEquals(keys, other.keys) ? values.OnlyDifference(other.values) : -1;
-        key = position < 0 ? default! : keys.Members[position];
-        return position >= 0;
+        if (!ReferenceEquals(keys, earlier.keys))
+        {
+            return null;
+        }
+
+        var places = new List<int>();
+        values.AddDifferences(earlier.values, places);
+        return places.ConvertAll(place => keys.Members[place]);
     }
 
     private Option<TValue> Find(TKey key)

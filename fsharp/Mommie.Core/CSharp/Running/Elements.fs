@@ -199,7 +199,7 @@ type Store(cx: Context, node: Node) =
 
     /// Where matches wait for a bound to pass their number: its name.
     member _.Threshold
-        (keyType: CsType, bound: CsExpr, isOfMap: bool, sign: string, isLargestFirst: bool, changes: CsExpr list)
+        (keyType: CsType, bound: CsExpr, map: CsExpr option, sign: string, isLargestFirst: bool, changes: CsExpr list)
         =
         let text = sign + " " + Printer.printExpr 0 bound
 
@@ -227,9 +227,9 @@ type Store(cx: Context, node: Node) =
                  keyType,
                  [
                      Word "this"
-                     match bound with
-                     | CsExpr.Index(Member(Word "this", _) as map, Word "each") when isOfMap -> Lambda([], map)
-                     | _ -> Lambda([ "each" ], CheckedValue bound)
+                     for entries in Option.toList map do
+                         Lambda([], entries)
+                     Lambda([ "each" ], CheckedValue bound)
                      Lambda([ "own"; "now" ], Infix(sign, Word "own", Word "now"))
                      Word(if isLargestFirst then "true" else "false")
                  ]

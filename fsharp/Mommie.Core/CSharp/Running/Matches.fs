@@ -57,6 +57,22 @@ let private changes (cx: Context) (n: Node) (reads: Reads) (groups: string list)
        |> List.map (fun r -> Member(Member(node, cx.TableName(n.Role, r.Name)), "Changes")))
     @ (groups |> List.distinct |> List.map (fun g -> Member(Word g, "NewIssuers")))
 
+/// The map of Ints from whose entry for `key` a bound is computed, if it reads nothing else that changes.
+let rec private boundingMap (n: Node) (key: Binder) (bound: Expr) : Expr option =
+    let isFixed (e: Expr) : bool = Reads.isConstant (ofExprs n [ e ])
+
+    let entryOf (map: Expr) (at: Expr) : Expr option =
+        match map.Node, map.Type with
+        | Variable _, TMap(_, TInt) when at.Node = Local key.Name -> Some map
+        | _ -> None
+
+    match bound.Node with
+    | MapAt(map, at) -> entryOf map at
+    | BuiltinCall(Builtin.Get, [ map; at; fallback ]) when isFixed fallback -> entryOf map at
+    | Binary(_, left, right) when isFixed right -> boundingMap n key left
+    | Binary(_, left, right) when isFixed left -> boundingMap n key right
+    | _ -> None
+
 /// Suspends the match until a bound passes its number.
 let private waitForBound (m: MatchClass) (b: Bound) : CsStatement =
     let cx, store, n, env = m.Context, m.Store, m.Owner, m.Env
@@ -90,16 +106,17 @@ let private waitForBound (m: MatchClass) (b: Bound) : CsStatement =
         | BinaryOp.Greater -> ">", true
         | _ -> ">=", true
 
-    let isOfMap =
-        match b.Moving.Node with
-        | MapAt({ Type = TMap(keys, TInt) }, _) -> cx.Type keys = keyType
-        | _ -> false
+    let map: CsExpr option =
+        List.tryExactlyOne b.Keys
+        |> Option.bind (fun key -> boundingMap n key b.Moving)
+        |> Option.filter (fun map -> cx.Type map.Type = cx.Type(TMap(b.Keys.Head.Type, TInt)))
+        |> Option.map (fun map -> translate here map.Type map)
 
     let name =
         store.Threshold(
             keyType,
             translate here TInt b.Moving,
-            isOfMap,
+            map,
             sign,
             isLargestFirst,
             changes cx n (ofExprs n [ b.Moving ]) []
@@ -150,14 +167,14 @@ let rec private search (m: MatchClass) (before: Reads) (isInside: bool) (steps: 
             If(negate condition, otherwise, []) :: search m before isInside rest
         | Name(b, value) ->
             // With the last name the instance is known: where it has fired, no condition has to be asked.
-            let isKnown =
-                not (isInside || m.IsGiven || rest.IsEmpty) && List.forall isCondition rest
+            let isKnown = not (isInside || m.IsGiven) && List.forall isCondition rest
+            let hasFired = if rest.IsEmpty then "base.IsSpent" else "IsFiredAndLive"
 
             [
                 Assign(Word(cx.Local b.Name), value)
                 if isKnown then
                     If(
-                        Invoke(Word "IsFiredAndLive", [], [ m.Instance ]),
+                        Invoke(Word hasFired, [], [ m.Instance ]),
                         waitFor m reads step.Groups @ [ Do(Word "return") ],
                         []
                     )

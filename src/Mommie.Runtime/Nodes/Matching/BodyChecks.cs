@@ -38,11 +38,7 @@ public static class BodyChecks
     {
         ArgumentNullException.ThrowIfNull(before);
         ArgumentNullException.ThrowIfNull(after);
-        var holds =
-            ReferenceEquals(before, after)
-            || (
-                after.DiffersOnlyAt(before, out var changed) ? IsKept(changed) : before.All(entry => IsKept(entry.Key))
-            );
+        var holds = after.ChangedKeys(before)?.TrueForAll(IsKept) ?? before.All(entry => IsKept(entry.Key));
         Require(holds, core, transition, "lowered or removed an entry of", variable);
 
         bool IsKept(TKey key) => !before.ContainsKey(key) || (after.ContainsKey(key) && after[key] >= before[key]);

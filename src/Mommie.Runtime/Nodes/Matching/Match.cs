@@ -196,6 +196,14 @@ public abstract class Match<TInstance>(Transition<TInstance> transition) : Match
     /// <returns>Whether it has fired and is not dead.</returns>
     protected bool IsFiredAndLive(TInstance instance) => IsFired(instance) && !transition.IsDead(instance);
 
+    /// <summary>
+    /// As <see cref="IsFiredAndLive"/>, for a search whose conditions all hold. The match then waits only for another instance,
+    /// whereas in old logs it waited for its conditions too.
+    /// </summary>
+    /// <param name="instance">The instance.</param>
+    /// <returns>Whether it has fired.</returns>
+    protected bool IsSpent(TInstance instance) => !transition.Core.ReplaysFormat2 && IsFiredAndLive(instance);
+
     /// <summary>Says that an instance is enabled.</summary>
     /// <param name="instance">The instance.</param>
     /// <returns>Whether it fires now, so that nothing else has to be looked for.</returns>

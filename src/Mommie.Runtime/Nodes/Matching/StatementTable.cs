@@ -1,8 +1,6 @@
 using System.ComponentModel;
-using System.Diagnostics.CodeAnalysis;
 using Mommie.Runtime.Nodes.Snapshots;
 using Mommie.Runtime.Wire;
-using Mommie.Runtime.Wire.Chunks;
 
 namespace Mommie.Runtime.Nodes.Matching;
 
@@ -59,9 +57,6 @@ public abstract class StatementTable
 public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     where TRecord : class, IRecord
 {
-    private const int RecentRecords = 256;
-    private const int LongestRecent = 1024;
-
     // Stands for the field of a RETIRE that fixes only the issuer.
     private const int NoField = -2;
 
@@ -77,7 +72,7 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     private readonly NodeCore core;
     private readonly int number;
     private readonly Format<TRecord> format;
-    private (WireStatement? Statement, TRecord Record)[]? recent;
+    private readonly DecodedRecords<TRecord> decoded;
     private Func<Said<TRecord>, bool>? isDead;
     private bool keepsOwn;
 
@@ -91,6 +86,7 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         this.core = core;
         this.number = number;
         this.format = format;
+        decoded = new(format, core.Principals);
         retireIndices = new(core, Unretired);
         core.Chunks?.Register(number, format, core.Principals);
     }
@@ -299,7 +295,7 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
             return Intake.NotNeeded;
         }
 
-        if (!TryRead(statement, out var record))
+        if (!decoded.TryRead(statement, isStored: false, out var record))
         {
             return Intake.Malformed;
         }
@@ -327,6 +323,7 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         }
 
         core.Witness?.Held(core.Me, StatementOf(held));
+        decoded.Remember(held);
         Add(held, wakes: !isDeadOnArrival);
         return Intake.Held;
     }
@@ -362,7 +359,7 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     }
 
     internal override IHeldStatement? Load(WireStatement statement, Principal? payer, bool isRetired) =>
-        TryRead(statement, out var record, isStored: true)
+        decoded.TryRead(statement, isStored: true, out var record)
             ? new Held<TRecord>(statement, record, payer) { IsRetired = isRetired }
             : null;
 
@@ -509,6 +506,8 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         if (statements.Remove(statement.Wire))
         {
             ordered.Remove(statement);
+            decoded.Forget(statement.Wire);
+            core.WaitLists.NoteRetired(statement.Wire);
             Charge(statement, -Budgets.Cost(statement.Wire));
             foreach (var follower in followers)
             {
@@ -528,32 +527,5 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         }
 
         return false;
-    }
-
-    // The issuers of a quorum say the same bytes at about the same time: they are read once, and held as one record.
-    private bool TryRead(WireStatement statement, [NotNullWhen(true)] out TRecord? record, bool isStored = false)
-    {
-        var bytes = statement.Record.Span;
-        recent ??= new (WireStatement?, TRecord)[RecentRecords];
-        ref var known = ref recent[statement.RecordHash & (RecentRecords - 1)];
-        if (known.Statement?.RecordHash == statement.RecordHash && known.Statement.Record.Span.SequenceEqual(bytes))
-        {
-            record = known.Record;
-            return true;
-        }
-
-        var reader = new WireReader(bytes, core.Principals) { IsStored = isStored };
-        if (!format.TryRead(ref reader, out record) || !reader.Rest.IsEmpty)
-        {
-            return false;
-        }
-
-        // A cached record with a Merkle root would keep its content in memory.
-        if (bytes.Length <= LongestRecent && !isStored && !ChunkStore.MayContainRoot(bytes))
-        {
-            known = (statement, record);
-        }
-
-        return true;
     }
 }

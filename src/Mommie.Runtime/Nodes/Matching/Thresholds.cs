@@ -60,7 +60,24 @@ public sealed class Thresholds<TKey> : Waiting
         bool isLargestFirst,
         params ReadOnlySpan<Waits> changes
     )
-        : this(core, key => bounds()[key], holds, isLargestFirst, changes) => this.bounds = bounds;
+        : this(core, bounds, key => bounds()[key], holds, isLargestFirst, changes) { }
+
+    /// <summary>The same for a bound that is computed from one entry of a map.</summary>
+    /// <param name="core">The node.</param>
+    /// <param name="bounds">The map.</param>
+    /// <param name="bound">The bound. Of the node's state it reads only the map's entry for its key.</param>
+    /// <param name="holds">The condition, on a match's number and the bound.</param>
+    /// <param name="isLargestFirst">Whether the condition holds of larger numbers first.</param>
+    /// <param name="changes">Says that the map has changed.</param>
+    public Thresholds(
+        NodeCore core,
+        Func<ValueMap<TKey, long>> bounds,
+        Func<TKey, long> bound,
+        Func<long, long, bool> holds,
+        bool isLargestFirst,
+        params ReadOnlySpan<Waits> changes
+    )
+        : this(core, bound, holds, isLargestFirst, changes) => this.bounds = bounds;
 
     /// <summary>Lets a match wait.</summary>
     /// <param name="match">The match.</param>
@@ -71,7 +88,7 @@ public sealed class Thresholds<TKey> : Waiting
         ArgumentNullException.ThrowIfNull(match);
         if (!Core.ReplaysFormat2 && --addsUntilSweep < 0)
         {
-            SweepAll();
+            Sweep();
         }
 
         if (!waiting.TryGetValue(key, out var queue))
@@ -96,19 +113,37 @@ public sealed class Thresholds<TKey> : Waiting
         (seen, addsUntilSweep) = (null, MinSweep);
     }
 
+    // Also drops the keys at which nothing waits any more.
+    internal override int Sweep()
+    {
+        var left = 0;
+        foreach (var (key, queue) in waiting)
+        {
+            Sweep(queue);
+            left += queue.Count;
+            if (queue.Count == 0)
+            {
+                waiting.Remove(key);
+            }
+        }
+
+        addsUntilSweep = MinSweep + left;
+        return left;
+    }
+
     private protected override void WakeAll()
     {
         (var before, seen) = (seen, bounds?.Invoke());
-        if (before is null || !seen!.DiffersOnlyAt(before, out var changed))
+        var changed = before is null || waiting.Count == 0 ? null : seen!.ChangedKeys(before);
+
+        // In old logs several keys are woken in the order of the table.
+        var isKnown = changed is not null && (changed.Count == 1 || !Core.ReplaysFormat2);
+        foreach (var key in isKnown ? changed! : waiting.Keys.AsEnumerable())
         {
-            foreach (var (key, queue) in waiting)
+            if (waiting.TryGetValue(key, out var queue))
             {
                 Wake(key, queue);
             }
-        }
-        else if (waiting.TryGetValue(changed, out var queue))
-        {
-            Wake(changed, queue);
         }
 
         if (!Core.ReplaysFormat2)
@@ -123,21 +158,6 @@ public sealed class Thresholds<TKey> : Waiting
         }
 
         woken.Clear();
-    }
-
-    // Drops stale places, and the keys at which nothing waits any more.
-    private void SweepAll()
-    {
-        addsUntilSweep = MinSweep;
-        foreach (var (key, queue) in waiting)
-        {
-            Sweep(queue);
-            addsUntilSweep += queue.Count;
-            if (queue.Count == 0)
-            {
-                waiting.Remove(key);
-            }
-        }
     }
 
     private void Sweep(PriorityQueue<(Match Match, int Ticket), (long Rank, long Order)> queue)

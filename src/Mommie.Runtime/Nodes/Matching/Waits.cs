@@ -13,7 +13,7 @@ public abstract class Waiting
         Core = core;
         if (isPermanent)
         {
-            core.Register(this);
+            core.WaitLists.Register(this);
         }
     }
 
@@ -32,6 +32,10 @@ public abstract class Waiting
 
     /// <summary>Returns to the state of a new list.</summary>
     internal virtual void Clear() => Unmark();
+
+    /// <summary>Drops the stale places.</summary>
+    /// <returns>How many are left.</returns>
+    internal abstract int Sweep();
 
     internal void Wake()
     {
@@ -95,6 +99,14 @@ public sealed class Waits : Waiting
         (waiting, sweepAt) = (null, MinSweep);
     }
 
+    internal override int Sweep()
+    {
+        waiting?.RemoveAll(w => Core.IsStale(w.Match, w.Ticket));
+        var left = waiting?.Count ?? 0;
+        sweepAt = Math.Max(MinSweep, 2 * left);
+        return left;
+    }
+
     internal void Follow(Waiting follower) => followers = [.. followers, follower];
 
     internal void Add(Match match)
@@ -102,8 +114,7 @@ public sealed class Waits : Waiting
         waiting ??= new(1);
         if (waiting.Count >= sweepAt)
         {
-            waiting.RemoveAll(w => Core.IsStale(w.Match, w.Ticket));
-            sweepAt = Math.Max(MinSweep, 2 * waiting.Count);
+            Sweep();
         }
 
         waiting.Add((match, match.Enlist()));

@@ -53,33 +53,34 @@ internal readonly struct Trie<T>
         return new(Changed(top, level, index, item), level, Math.Max(Count, index + 1));
     }
 
-    /// <summary>The one place at which another array of the same length can differ; -1 where that is not quickly seen.</summary>
-    internal int OnlyDifference(Trie<T> other)
+    /// <summary>Adds the places at which another array of the same length differs. Shared nodes are skipped.</summary>
+    internal void AddDifferences(Trie<T> other, List<int> places) =>
+        AddDifferences(root, other.root, height, 0, places);
+
+    private static void AddDifferences(object mine, object theirs, int level, int first, List<int> places)
     {
-        if (Count != other.Count || height != other.height)
+        if (ReferenceEquals(mine, theirs))
         {
-            return -1;
+            return;
         }
 
-        var (mine, theirs, index) = (root, other.root, 0);
-        for (var level = height; level > 0; level -= Bits)
+        for (var at = 0; at < ((Array)mine).Length; at++)
         {
-            var at = OnlyDifference((object[])mine, (object[])theirs);
-            if (at < 0)
+            if (level > 0)
             {
-                return -1;
+                AddDifferences(
+                    ((object[])mine)[at],
+                    ((object[])theirs)[at],
+                    level - Bits,
+                    first | (at << level),
+                    places
+                );
             }
-
-            (mine, theirs, index) = (((object[])mine)[at], ((object[])theirs)[at], index | (at << level));
+            else if (!EqualityComparer<T>.Default.Equals(((T[])mine)[at], ((T[])theirs)[at]))
+            {
+                places.Add(first | at);
+            }
         }
-
-        return OnlyDifference((T[])mine, (T[])theirs) is var last and >= 0 ? index | last : -1;
-    }
-
-    private static int OnlyDifference<TItem>(TItem[] mine, TItem[] theirs)
-    {
-        var at = mine.AsSpan().CommonPrefixLength(theirs);
-        return at < mine.Length && mine.AsSpan(at + 1).SequenceEqual(theirs.AsSpan(at + 1), null) ? at : -1;
     }
 
     private static object Changed(object? node, int level, int index, T item)

@@ -1,0 +1,32 @@
+using Mommie.Runtime.Wire.Chunks;
+
+namespace Mommie.Runtime.Nodes.Matching;
+
+/// <summary>
+/// A node's permanent wait lists. Each sweeps itself as it grows, but one that rarely grows would keep a few retired
+/// statements of any size in memory. So all are swept when enough bytes have been retired.
+/// </summary>
+internal sealed class WaitLists
+{
+    private const int MinBytes = 256 << 10;
+    private const int BytesPerPlace = 64;
+
+    private readonly List<Waiting> lists = [];
+    private long bytesUntilSweep = MinBytes;
+
+    internal void Register(Waiting list) => lists.Add(list);
+
+    internal void Clear() => lists.ForEach(list => list.Clear());
+
+    // A Merkle root stands for content of any size.
+    internal void NoteRetired(WireStatement statement) =>
+        bytesUntilSweep -= ChunkStore.MayContainRoot(statement.Record.Span) ? MinBytes : statement.Record.Length;
+
+    internal void SweepIfDue()
+    {
+        if (bytesUntilSweep <= 0)
+        {
+            bytesUntilSweep = MinBytes + (BytesPerPlace * lists.Sum(list => (long)list.Sweep()));
+        }
+    }
+}
