@@ -44,9 +44,13 @@ MC_Placements == AllowedByz
 \* LIES Request
 MC_MayLieRequest(lie) == lie.stamp = 1
 
-MC_MayLieCheckpoint(lie2) == TRUE
+MC_MayLiePrepare(lie2) == TRUE
 
-MC_MayLieNewView(lie3) == TRUE
+MC_MayLieCheckpoint(lie3) == TRUE
+
+MC_MayLieViewChange(lie4) == TRUE
+
+MC_MayLieNewView(lie5) == TRUE
 
 \* BOUND
 Bound == \A self \in R \ byz : forwarded[self] = <<>> /\ suspected[self] < 0

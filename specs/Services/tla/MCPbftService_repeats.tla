@@ -44,10 +44,14 @@ MC_Placements == {{r1} \cap (R \cup C)}
 \* LIES Request
 MC_MayLieRequest(lie) == lie.stamp = 1
 
-\* LIES Checkpoint
-MC_MayLieCheckpoint(lie2) == FALSE
+MC_MayLiePrepare(lie2) == TRUE
 
-MC_MayLieNewView(lie3) == TRUE
+\* LIES Checkpoint
+MC_MayLieCheckpoint(lie3) == FALSE
+
+MC_MayLieViewChange(lie4) == TRUE
+
+MC_MayLieNewView(lie5) == TRUE
 
 \* BOUND
 Bound == \A self \in R \ byz : forwarded[self] = <<>> /\ suspected[self] < 0

@@ -45,10 +45,14 @@ MC_Placements == {{r2, c1} \cap (R \cup C)}
 \* LIES Request
 MC_MayLieRequest(lie) == lie.stamp = 1
 
-MC_MayLieCheckpoint(lie2) == TRUE
+MC_MayLiePrepare(lie2) == TRUE
+
+MC_MayLieCheckpoint(lie3) == TRUE
+
+MC_MayLieViewChange(lie4) == TRUE
 
 \* LIES NewView
-MC_MayLieNewView(lie3) == lie3.locked = <<>> \/ lie3.locked = (1 :> 0)
+MC_MayLieNewView(lie5) == lie5.locked = <<>> \/ lie5.locked = (1 :> 0)
 
 \* BOUND
 Bound ==

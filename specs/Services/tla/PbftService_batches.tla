@@ -25,7 +25,9 @@ CONSTANTS
   junkAppState,         \* a AppState that nothing returned
   junkResult,           \* a Result that nothing returned
   MayLieRequest(_),     \* LIES Request
+  MayLiePrepare(_),     \* LIES Prepare
   MayLieCheckpoint(_),  \* LIES Checkpoint
+  MayLieViewChange(_),  \* LIES ViewChange
   MayLieNewView(_),     \* LIES NewView
   ANYONE                \* the top of the auditor sets
 
@@ -197,7 +199,8 @@ LiesNewView ==  \* PbftService.mommie:49
 
 \* What a liar can say about Prepare: the universe of the MODEL, and what it saw.
 LiesPrepare ==  \* PbftService.mommie:38
-  [v : Ints, n : Ints, batch : Sequences_(LiesRequest, 2)] \cup {stm.rec : stm \in publishedPrepare}
+  {lie \in [v : Ints, n : Ints, batch : Sequences_(LiesRequest, 2)] : MayLiePrepare(lie)}
+  \cup {stm.rec : stm \in publishedPrepare}
 
 \* What a liar can say about Reply: the universe of the MODEL, and what it saw.
 LiesReply ==  \* PbftService.mommie:34
@@ -211,7 +214,7 @@ LiesSuspect == [v : Ints] \cup {stm.rec : stm \in publishedSuspect}  \* PbftServ
 
 \* What a liar can say about ViewChange: the universe of the MODEL, and what it saw.
 LiesViewChange ==  \* PbftService.mommie:47
-  [v : Ints, stable : Ints, prepared : PartialMaps(Ints, Ints)]
+  {lie \in [v : Ints, stable : Ints, prepared : PartialMaps(Ints, Ints)] : MayLieViewChange(lie)}
   \cup {stm.rec : stm \in publishedViewChange}
 
 ------------------------------------------------------------------------------
