@@ -134,6 +134,9 @@ internal sealed class Runner(RunContext context, RunOptions options, Dialogue us
                 options.Compare,
                 results.Faults.Where(f => f.Ended is not null).SelectMany(f => f.Fault.Principals).ToHashSet()
             )
+            {
+                LongestTimeout = TimeSpan.FromMicroseconds(plan.Timeouts.Values.Max()),
+            }
             : null;
 
     private async Task<LocalCluster> StartAsync(Plan plan, Casting casting, StartOrder start, string scratch)

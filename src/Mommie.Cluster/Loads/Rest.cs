@@ -54,7 +54,10 @@ internal sealed class Rest(LocalCluster cluster)
     {
         var waiting = Stopwatch.StartNew();
         TimeSpan? end = null;
-        while (await LookAsync() < time && steady?.IsReached(States, waiting.Elapsed) != true)
+        while (
+            await LookAsync() < time + (steady?.ExtraQuiet(States) ?? TimeSpan.Zero)
+            && steady?.IsReached(States, waiting.Elapsed) != true
+        )
         {
             if (interrupted.IsCancellationRequested)
                 end ??= waiting.Elapsed + Grace;

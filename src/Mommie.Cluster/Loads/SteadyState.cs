@@ -11,10 +11,23 @@ namespace Mommie.Cluster.Loads;
 internal sealed class SteadyState(IReadOnlyList<string> variables, IReadOnlySet<string> failed)
 {
     private static readonly TimeSpan ComparedWindow = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan LongestExtraQuiet = TimeSpan.FromSeconds(10);
 
     private readonly HashSet<string> drained = [];
     private List<string?> last = [];
     private TimeSpan changed;
+
+    /// <summary>The longest DURATION of the plan.</summary>
+    internal TimeSpan LongestTimeout { get; init; }
+
+    /// <summary>
+    /// How much longer than usual the cluster must be quiet to be at rest. While replicas differ, a timer may still reconcile
+    /// them: a follower learns of the last commit with the next heartbeat.
+    /// </summary>
+    internal TimeSpan ExtraQuiet(IReadOnlyList<NodeState> states) =>
+        Comparison.Of(states, variables, failed).Equal == false
+            ? TimeSpan.FromTicks(Math.Min(2 * LongestTimeout.Ticks, LongestExtraQuiet.Ticks))
+            : TimeSpan.Zero;
 
     /// <summary>Takes the next sample of all live nodes.</summary>
     internal bool IsReached(IReadOnlyList<NodeState> states, TimeSpan now)

@@ -54,6 +54,24 @@ public sealed class PeriodicTimerTests
         Assert.Equal(2, (double)JsonNode.Parse(run.Output)!["cost"]!["messages"]!);
     }
 
+    [Fact]
+    public void Followers_are_compared_only_after_a_slow_heartbeat_has_told_them_of_the_last_commit()
+    {
+        TestTier.SkipUnlessLong("waits for an election and a heartbeat");
+        var run = Tool.Run(
+            "run",
+            Repository.PathOf("specs", "Services", "RaftService.mommie"),
+            "--deployment",
+            Repository.PathOf("specs", "Services", "raft.deploy"),
+            "--requests",
+            "20",
+            "--timeout",
+            "heartbeat=800ms"
+        );
+        Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
+        Assert.Contains("the same at r1, r2 and r3", run.Output, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("a", "a", "a", "a", 0, true)]
     [InlineData("a", "a", "a", "a", 1, false)]
