@@ -78,21 +78,31 @@ public sealed class QuotaTests
             Assert.Equal(Intake.Held, node.Hear("honest", $"B({i})"));
         }
 
-        Assert.Equal(100 * 100 - 1024, node.Core.Counters.Cuts);
+        Assert.InRange(100 * 100 - node.Core.Counters.Cuts, 1024, 1024 + 200);
         Assert.InRange(Usage("honest"), 512 * 100, 520 * 100);
         node.Hear("other", "A(99)");
         Assert.Equal(["paired(99, 99)"], node.Call("pick(99)").Outputs);
     }
 
     [Fact]
+    public void A_backlog_of_one_join_per_statement_is_never_dropped()
+    {
+        node.Hear("honest", "Bid(1)");
+        for (var i = 0; i < 1500; i++)
+            Assert.Equal(Intake.Held, node.Hear("other", $"Vote({i})"));
+        Assert.Equal(0, node.Core.Counters.Cuts);
+    }
+
+    [Fact]
     public void A_Byzantine_node_that_opens_a_quorum_cannot_starve_it()
     {
         node.Hear("honest", "Bid(1)");
+        node.Hear("honest", "Bid(2)");
         for (var i = 0; i < 1100; i++)
             node.Hear("liar", $"Vote({i})");
         Assert.NotEqual(0, node.Core.Counters.Cuts);
         node.Hear("other", "Vote(1099)");
-        Assert.Equal(["won(1099, 1)"], node.Outputs);
+        Assert.Equal(["won(1099, 1)", "won(1099, 2)"], node.Outputs.Order());
     }
 
     [Fact]

@@ -30,6 +30,7 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
     private readonly INetwork network;
     private readonly Courier courier;
     private readonly Inbox inbox;
+    private readonly CutLog cuts;
     private readonly ChunkHost? chunks;
     private readonly List<NodeCall> outputs = [];
     private readonly TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -54,6 +55,7 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
     {
         this.setup = setup = setup.WithContent();
         this.loop = loop;
+        cuts = new(setup.Logger, setup.Self);
         durable = setup.Log is { } log
             ? new(setup, log, this, Written)
             {
@@ -569,6 +571,7 @@ internal sealed class Node : INodeHost, ILoopMember, ILinkOwner
         {
             courier.Beat();
             durable?.Note(courier.Marks());
+            cuts.Observe(core.Counters.Cuts, loop.Now);
             loop.After(BeatTime, Beat);
         }
     }

@@ -2,7 +2,8 @@ namespace Mommie.Runtime.Nodes.Matching;
 
 /// <summary>
 /// Bounds the waiting matches that join several elements. A join is charged to the set of principals who supplied its
-/// elements, so a Byzantine node can only fill accounts that include it. A full account drops further joins.
+/// elements, so a Byzantine node can only fill accounts that include it. A full account drops further joins,
+/// except an element's first in a transition: those are no more numerous than the statements, which have their own quota.
 /// </summary>
 /// <param name="budgets">The quotas of single issuers, against which an account of one principal also counts.</param>
 internal sealed class JoinQuotas(Budgets budgets)
@@ -19,6 +20,11 @@ internal sealed class JoinQuotas(Budgets budgets)
     {
         var elements = match.Elements;
         var account = AccountWithRoom(elements, ValueSet<Principal>.Empty);
+        if (account is null && IsFirstOfAnElement(match))
+        {
+            account = AccountOf(ValueSet<Principal>.Empty);
+        }
+
         foreach (var element in elements)
         {
             if (account is null)
@@ -52,6 +58,19 @@ internal sealed class JoinQuotas(Budgets budgets)
 
     internal void Clear() => accounts.Clear();
 
+    private static bool IsFirstOfAnElement(Match match)
+    {
+        foreach (var element in match.Elements)
+        {
+            if (element.ChargedJoins?.Exists(j => j.Account is not null && j.Transition == match.Transition) != true)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
     private static void Remember(MatchElement element, Match match)
     {
         var joins = element.ChargedJoins ??= new(1);
@@ -69,11 +88,7 @@ internal sealed class JoinQuotas(Budgets budgets)
     {
         if (elements.IsEmpty)
         {
-            if (!accounts.TryGetValue(payers, out var account))
-            {
-                accounts[payers] = account = new(payers);
-            }
-
+            var account = AccountOf(payers);
             return account.Joins < Capacity(payers) ? account : null;
         }
 
@@ -89,6 +104,9 @@ internal sealed class JoinQuotas(Budgets budgets)
 
         return isFree ? AccountWithRoom(elements[1..], payers) : null;
     }
+
+    private Account AccountOf(ValueSet<Principal> payers) =>
+        accounts.TryGetValue(payers, out var account) ? account : accounts[payers] = new(payers);
 
     private long Capacity(ValueSet<Principal> payers) =>
         payers.Count switch
