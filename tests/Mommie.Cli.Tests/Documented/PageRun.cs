@@ -44,7 +44,7 @@ internal sealed class PageRun : IDisposable
             return await InAShellAsync(command, ending);
 
         var placed = words
-            .Select((word, i) => i > 0 && IsAPath(words[i - 1], word) ? place.PathOf(word) : word)
+            .Select((word, i) => i > 1 && IsAPath(words[i - 1], word) ? place.PathOf(word) : word)
             .ToArray();
         var isOwn = words.Zip(placed).Any(w => w.First != w.Second && !OfTheClone.Contains(w.First.Split('/')[0]));
         return isOwn

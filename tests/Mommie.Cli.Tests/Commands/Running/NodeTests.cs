@@ -102,7 +102,8 @@ public sealed class NodeTests
         Assert.Equal("STOPPING=1", await ReceiveAsync(manager));
         var ended = await node;
         Assert.Equal(ExitCode.Ok, ended.Code);
-        Assert.StartsWith("<6>r1 runs PrimaryBackup under lan\n", ended.Error);
+        Assert.StartsWith("<6>r1: memory may grow: ", ended.Error);
+        Assert.Equal("<6>r1 runs PrimaryBackup under lan", ended.Error.Split('\n')[1]);
     }
 
     [Fact]
