@@ -95,7 +95,9 @@ restore() {
 }
 
 build() {
-    scripts/with-packages.sh dotnet build "$1" -c Release -m:2 -warnaserror --nologo -tl:off >"$log" 2>&1 && return 0
+    # The compilers ask for the server GC, whose threads spin when other work shares their cores.
+    DOTNET_gcServer=0 short_lived scripts/with-packages.sh \
+        dotnet build "$1" -c Release -m:2 -warnaserror --nologo -tl:off >"$log" 2>&1 && return 0
     grep -E ': (error|warning) |^(Paket|mommie)|[Uu]nhandled' "$log" | sort -u || tail -n 20 "$log"
     fail "$1 does not build"
 }
@@ -164,8 +166,15 @@ count() { awk -v kind="$1:" 'NF == 2 && $1 == kind { n = $2 } END { print n + 0 
 
 runner_of() { echo "tests/$1/bin/Release/net10.0/$1"; }
 
-# Two projects mostly wait for timers, so a CPU-bound one runs beside them at low priority.
-waiting_projects='KeyValueStore|Hosting' background_project=Mommie.Checking.Tests
+# Two projects mostly wait for timers, so a CPU-bound one runs beside them at low priority. After the CLI's tests,
+# another fills the core that the remaining projects leave idle.
+waiting_projects='KeyValueStore|Hosting'
+declare -A companions=([KeyValueStore.Tests]=Mommie.Checking.Tests [Mommie.Core.Tests]=Mommie.Proof.Tests)
+
+start_companion() {
+    local name=${companions[$1]:-}
+    [ -z "$name" ] || start_background "$name" "$(runner_of "$name")" --progress off --no-ansi
+}
 
 run_tests() {
     local name=$1 runner status ran discovered
@@ -215,14 +224,16 @@ main() {
         export DOTNET_TieredPGO=0 DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_EnableWriteXorExecute=0
 
     if [ -z "$only" ] && [ "${MOMMIE_LONG:-}" != 1 ]; then
-        start_background $background_project "$(runner_of $background_project)" --progress off --no-ansi
         projects=$(grep -E "$waiting_projects" <<<"$projects"; grep -vE "$waiting_projects" <<<"$projects")
+    else
+        companions=()
     fi
 
     total=$(grep -c . <<<"$projects")
     for project in $projects; do
         name=$(basename "${project%.*}")
         index=$((index + 1))
+        start_companion "$name"
         step "$name ($index of $total)" run_tests "$name"
     done
 

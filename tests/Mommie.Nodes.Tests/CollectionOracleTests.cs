@@ -13,7 +13,7 @@ public sealed class CollectionOracleTests
     public void A_node_that_collects_does_exactly_what_one_that_keeps_everything_does()
     {
         var (runs, refused, statements, instances) = (0, 0, 0, 0);
-        foreach (var (model, program) in Programs(TestTier.Size(24, 1_000), retires: true))
+        foreach (var (model, program) in Programs(TestTier.Size(12, 1_000), retires: true))
         {
             for (var seed = 0; seed < 3; seed++)
             {

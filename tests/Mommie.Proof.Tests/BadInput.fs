@@ -169,14 +169,14 @@ let tests =
         [
             test "a file cut anywhere resolves, or says what is wrong and where" {
                 for text in shipped.Value do
-                    for n in 0 .. Tier.pick 41 1 .. text.Length do
+                    for n in 0 .. Tier.pick 131 1 .. text.Length do
                         resolve (text.Substring(0, n)) |> ignore
             }
 
             test "a mangled file resolves, or says what is wrong and where" {
                 let r = Random 7
 
-                for _ in 1 .. Tier.pick 1_000 4_000 do
+                for _ in 1 .. Tier.pick 300 4_000 do
                     let text = shipped.Value[r.Next shipped.Value.Length]
                     resolve (mangled r text) |> ignore
             }

@@ -11,11 +11,21 @@ namespace Mommie.Cli.Tests.Gate;
 public sealed class CommittedTests
 {
     [Fact]
-    public void The_gate_of_this_repository_is_green()
+    public async Task The_gate_of_this_repository_is_green()
     {
-        var outcome = Tool.Run("gate", Repository.PathOf("specs"));
-        Assert.True(outcome.Code == ExitCode.Ok, outcome.Output);
-        Assert.Contains("gate: green: ", outcome.Output);
+        var tool = Path.Combine(AppContext.BaseDirectory, "mommie.dll");
+        var start = new ProcessStartInfo("dotnet", [tool, "gate", Repository.PathOf("specs")])
+        {
+            RedirectStandardOutput = true,
+        };
+        // The gate finds its second solver on the PATH. Asking it takes as long as everything else.
+        if (!TestTier.IsLong)
+            start.Environment["PATH"] = "";
+        using var gate = Process.Start(start)!;
+        var output = await gate.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
+        await gate.WaitForExitAsync(TestContext.Current.CancellationToken);
+        Assert.True(gate.ExitCode == 0, output);
+        Assert.Contains("gate: green: ", output);
     }
 
     [Theory]
@@ -24,6 +34,7 @@ public sealed class CommittedTests
     [InlineData("PrimaryBackupRepaired", 0)]
     public void The_programs_of_the_paper_give_their_verdicts(string program, int code)
     {
+        TestTier.Sample(program, "PrimaryBackup", "PrimaryBackupByzantine");
         var path = Repository.PathOf("specs", "PrimaryBackup", program + ".mommie");
         var outcome = Tool.Run("verify", path, "--format", "json");
         Assert.Equal(code, (int)outcome.Code);
