@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using System.Text.Json.Nodes;
 using Xunit;
 
@@ -49,7 +50,7 @@ public sealed class LargeStoreTests(ITestOutputHelper output)
             $"{protocol}: longest stall in seconds after killing each replica: {string.Join(", ", stalls)}"
         );
         await ForEachValueAsync(
-            async (key, value) => Assert.Equal(value, (await http.GetStringAsync(key)).TrimEnd('\n'))
+            async (key, value) => Assert.Equal(value, await SendAsync(http, HttpMethod.Get, key, null))
         );
         Assert.Empty(store.Exited);
         Assert.InRange(stalls.Max(), 0, 3 * timeoutSeconds);
@@ -120,18 +121,25 @@ public sealed class LargeStoreTests(ITestOutputHelper output)
         }
     }
 
-    // Repeating a write whose outcome is unknown is harmless here.
-    private static async Task PutAsync(HttpClient http, string key, string value)
+    private static Task<string> PutAsync(HttpClient http, string key, string value) =>
+        SendAsync(http, HttpMethod.Put, key, value);
+
+    // Repeating a call whose outcome is unknown is harmless here.
+    private static async Task<string> SendAsync(HttpClient http, HttpMethod method, string key, string? value)
     {
         using var deadline = new CancellationTokenSource(Patience);
         for (; ; await Task.Delay(50, deadline.Token))
         {
             try
             {
-                using var content = new StringContent(value);
-                using var response = await http.PutAsync(key, content, deadline.Token);
-                if (response.IsSuccessStatusCode)
-                    return;
+                using var request = new HttpRequestMessage(method, key);
+                request.Content = value is null ? null : new StringContent(value);
+                using var response = await http.SendAsync(request, deadline.Token);
+                if (response.StatusCode == HttpStatusCode.ServiceUnavailable)
+                    continue;
+                var body = await response.Content.ReadAsStringAsync(deadline.Token);
+                Assert.True(response.IsSuccessStatusCode, $"{method} {key}: {body}");
+                return body.TrimEnd('\n');
             }
             catch (HttpRequestException)
             {
