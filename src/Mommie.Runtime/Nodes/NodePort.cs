@@ -37,7 +37,7 @@ public abstract class ArgumentReader
 
     internal abstract bool TryRead(ref WireReader reader, [NotNullWhen(true)] out object? value);
 
-    internal abstract object Normalise(Normaliser normaliser, object value);
+    internal virtual object Normalise(Normaliser normaliser, object value) => value;
 
     private sealed class Reader<T>(Format<T> format) : ArgumentReader
         where T : notnull

@@ -73,7 +73,7 @@ public abstract class Match
     internal virtual void Abandon() => LeaveWaitLists();
 
     /// <summary>Hands the deadlines that lie ahead to the transition, for the matches that replace this one.</summary>
-    internal abstract void KeepDeadlines();
+    internal virtual void KeepDeadlines() { }
 
     /// <summary>Looks for an instance that may fire now.</summary>
     /// <returns>Whether there is one.</returns>
@@ -86,7 +86,7 @@ public abstract class Match
     internal abstract void HasFired();
 
     /// <summary>The firing of the instance found was undone: the next search looks for another one.</summary>
-    internal abstract void SkipChosen();
+    internal virtual void SkipChosen() { }
 
     /// <summary>Whether a condition has no value for a choice: the choice is not enabled, others may be.</summary>
     /// <param name="exception">What ended the search.</param>

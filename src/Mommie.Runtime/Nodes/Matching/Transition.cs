@@ -67,7 +67,8 @@ public sealed class Transition<TInstance>(NodeCore core, string name, int line, 
     void ICollectable.Sweep()
     {
         Fired.RemoveWhere(IsDead);
-        if (Fired.Capacity > 1024 + (8 * Fired.Count))
+        // HashSet has no Capacity on .NET 8.
+        if (Fired.EnsureCapacity(0) > 1024 + (8 * Fired.Count))
         {
             Fired.TrimExcess();
         }
