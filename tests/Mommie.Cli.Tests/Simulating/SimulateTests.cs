@@ -38,6 +38,7 @@ public sealed class SimulateTests
             some.Add("Register/RegisterCertified", "certificates", "", "");
             some.Add("Register/RegisterMasking", "hmac", "", "--check Genuine");
             some.Add("Services/PbftService", "pbft", "batchSize = 2;|period = 2;|window = 4;", "");
+            some.Add("Services/RaftService", "raft", "batch = 2;|keep = 0;|backlog = 1;", "");
             some.Add("TwoPhase/TwoPhase", "channels", "", "--members RM=3 --check Consistent --check OnlyIfAllYes");
             return some;
         }
