@@ -66,8 +66,14 @@ internal static class Preparation
             return new(null, [.. report.Diagnostics, none], ExitCode.Input);
         }
 
+        return new(HashedPlan(resolved, addresses), report.Diagnostics, ExitCode.Ok);
+    }
+
+    /// <summary>The plan that nodes read, with its deployment hash.</summary>
+    internal static Plan HashedPlan(ResolvedPlan resolved, Dictionary<string, string> addresses)
+    {
         var plan = PlanOf(resolved, addresses);
-        return new(plan with { DeploymentHash = PlanText.HashOf(plan) }, report.Diagnostics, ExitCode.Ok);
+        return plan with { DeploymentHash = PlanText.HashOf(plan) };
     }
 
     // That a deployment is not proved is a verdict; anything else is an error of the input.

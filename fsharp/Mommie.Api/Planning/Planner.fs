@@ -84,14 +84,14 @@ type Planner =
         isSimulated
         (program: Model.Tree.Program)
         hash
-        (proof: DeploymentReport)
+        (name: string, verdict: ProofVerdict)
         (plan: Plans.Plan)
         : ResolvedPlan =
         {
             Program = program.Name
             ProgramHash = hash
-            Deployment = proof.Name
-            Verdict = proof.Verdict
+            Deployment = name
+            Verdict = verdict
             Principals =
                 plan.Principals
                 |> Convert.list (fun (name, role, address) ->
@@ -234,6 +234,15 @@ type Planner =
     static member ProgramHash(source: SourceText) : string | null =
         (Load.program source).Written |> Option.map Identity.programHash |> Option.toObj
 
+    /// The plan of a deployment that the caller has proved.
+    static member internal OfProved
+        (deployment: SourceText, program: Model.Tree.Program, hash: string, tree: Deployment, options: PlanOptions)
+        : Result<ResolvedPlan, Diagnostic list> =
+        let name = IO.Path.GetFileNameWithoutExtension deployment.Path |> nonNull
+
+        plan deployment program tree options
+        |> Result.map (resolved options.Simulated program hash (name, ProofVerdict.Proved))
+
     /// Proves a deployment and makes its plan. Bad input is a report with errors, never an exception.
     static member Prepare
         (
@@ -277,6 +286,12 @@ type Planner =
                         {
                             Diagnostics = Convert.diagnostics all
                             Deployment = proof
-                            Plan = resolved options.Simulated program (Identity.programHash written) proof plan
+                            Plan =
+                                resolved
+                                    options.Simulated
+                                    program
+                                    (Identity.programHash written)
+                                    (proof.Name, proof.Verdict)
+                                    plan
                         }
         | _ -> refused loaded.Diagnostics null

@@ -84,7 +84,7 @@ let entries: CatalogueEntry list =
         entry
             "MOM3012"
             "mechanism not chosen"
-            "`?` is a placeholder. The line cannot be proved until you choose a mechanism."
+            "`?` is a placeholder. The line cannot be proved until you choose a mechanism, or `mommie optimize` does."
             "[Authentication]\nC -> R : ?"
             "deployment.md, Mechanisms"
         entry
@@ -304,4 +304,20 @@ let entries: CatalogueEntry list =
              `mommie doctor`."
             "mommie verify Program.mommie --solver /nowhere"
             "obligations.md, Solvers"
+        entry
+            "MOM3140"
+            "no deployment meets an obligation"
+            "`mommie optimize` filled everything that the file leaves open with the strongest mechanisms, and an \
+             obligation is still not proved. It never changes your lines or adds trust or a channel, so change the \
+             line that is reported."
+            "[Authentication]\nC -> R : Plain;  // without a channel\n* -> * : ?"
+            "deployment.md, Mechanisms"
+        entry
+            "MOM3141"
+            "unused auditors"
+            "A PUBLISH names auditors to whom no CITING ever shows the statement. Every deployment must still create \
+             and verify evidence for them, usually a signature. Unless they audit outside the program, write NOONE in \
+             the PUBLISH and in the patterns that match it."
+            "PUBLISH [ME, R, R] Commit(v, n, m);  // no CITING mentions Commit"
+            "deployment.md, Optimisations"
     ]
