@@ -23,17 +23,16 @@ if (args is ["mechanisms", ..])
 if (args is ["loopback", ..])
 {
     var each = args.Length > 1 ? int.Parse(args[1], CultureInfo.InvariantCulture) : 20;
-    var peers = args.Skip(2).Except(["log", "none"]).ToList();
     if (!args.Contains("log"))
-        Comparison.Print(each, hasLog: false, peers);
+        Comparison.Print(each, hasLog: false);
     if (!args.Contains("none"))
-        Comparison.Print(each, hasLog: true, peers);
+        Comparison.Print(each, hasLog: true);
     return;
 }
 
 // PBFT's normal case, generated and written by hand, in slices that take turns. Arguments: how many slices each has; `tokens` or
 // `none` for one of the two runs alone. `loopback`, and how many slices: in processes of their own; then `log` or `none` for
-// one of its two runs alone, and the programs of peers.
+// one of its two runs alone.
 var slices = args.Length > 0 ? int.Parse(args[0], CultureInfo.InvariantCulture) : 20;
 var deployment = new Deployment();
 Console.WriteLine($"4 replicas, 64 clients, one process; medians of {slices} slices");

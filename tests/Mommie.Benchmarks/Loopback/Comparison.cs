@@ -11,20 +11,17 @@ internal static class Comparison
     /// <summary>Prints what each request takes.</summary>
     /// <param name="slices">How many slices each system has.</param>
     /// <param name="hasLog">Whether replicas keep a log.</param>
-    /// <param name="others">The program of each <see cref="Peer"/>.</param>
-    public static void Print(int slices, bool hasLog, IEnumerable<string> others)
+    public static void Print(int slices, bool hasLog)
     {
         using var generated = new Run("generated", hasLog);
         using var direct = new Run("direct", hasLog);
-        var peers = others.Select(program => new Peer(program, hasLog)).ToList();
-        string[] names = ["generated", "direct", .. peers.Select(peer => peer.Name)];
+        string[] names = ["generated", "direct"];
         var rounds = new List<Slice[]>();
         while (rounds.Count < WarmUp + slices)
         {
-            rounds.Add([generated.Slice(Length), direct.Slice(Length), .. peers.Select(peer => peer.Slice(Length))]);
+            rounds.Add([generated.Slice(Length), direct.Slice(Length)]);
         }
 
-        peers.ForEach(peer => peer.Dispose());
         generated.Finish();
         direct.Finish();
         rounds.RemoveRange(0, WarmUp);

@@ -28,12 +28,13 @@ internal static class Member
         process.StandardOutput.ReadLine() ?? throw new InvalidOperationException("a process has ended");
 
     /// <summary>Serves until standard input ends.</summary>
-    /// <param name="arguments">The system, the directory of all keys, the name, and <c>log</c> or <c>none</c>.</param>
+    /// <param name="arguments">The system, the directory of all keys, the name, <c>log</c> or <c>none</c>, and the system's own.</param>
     public static async Task ServeAsync(string[] arguments)
     {
         var (directory, name, hasLog) = (arguments[1], arguments[2], arguments[3] == "log");
         await using IMember member =
             arguments[0] == "direct" ? new DirectMember(directory, name, hasLog)
+            : arguments[0] == "service" ? ServiceMember.Create(directory, name, hasLog, arguments[4..])
             : name == Clients ? new GeneratedClients(directory)
             : new GeneratedReplica(directory, name, hasLog);
         await member.StartAsync();
