@@ -72,6 +72,33 @@ public sealed class PagedDictionaryTests
     }
 
     [Fact]
+    public void Writes_in_place_never_reach_an_earlier_snapshot()
+    {
+        var random = new Random(4);
+        var paged = Empty();
+        var taken = new List<(Page Page, byte[] Bytes)>();
+        for (var i = 1; i <= 20_000; i++)
+        {
+            var key = $"{random.Next(500)}";
+            if (random.Next(5) == 0)
+            {
+                paged.Remove(key);
+            }
+            else
+            {
+                paged[key] = Bytes(random, 40 + random.Next(3));
+            }
+
+            if (i % 500 == 0)
+            {
+                taken.AddRange(paged.Snapshot().Select(page => (page, page.Bytes.ToArray())));
+            }
+        }
+
+        Assert.All(taken, each => Assert.True(each.Page.Bytes.Span.SequenceEqual(each.Bytes)));
+    }
+
+    [Fact]
     public void An_oversized_value_is_refused_and_changes_nothing()
     {
         var paged = Empty();

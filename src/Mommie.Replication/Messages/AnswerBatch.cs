@@ -61,14 +61,16 @@ internal sealed record AnswerBatch(Outcome Outcome, IReadOnlyList<Answer> Answer
 {
     public static AnswerBatch Of(long position, long stateDigest, IReadOnlyList<Answer> answers)
     {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        // Hashed in one piece: a call into the native library costs more than a typical answer's bytes.
+        var text = new ArrayBufferWriter<byte>();
         foreach (var answer in answers)
         {
-            hash.AppendData([(byte)answer.Status]);
-            hash.AppendData(answer.Payload.Span);
+            text.WriteByte((byte)answer.Status);
+            text.Write(answer.Payload.Span);
         }
 
-        return new(new(position, BinaryPrimitives.ReadInt64LittleEndian(hash.GetHashAndReset()), stateDigest), answers);
+        var digest = BinaryPrimitives.ReadInt64LittleEndian(SHA256.HashData(text.WrittenSpan));
+        return new(new(position, digest, stateDigest), answers);
     }
 
     /// <summary>Reads only the outcome; null if the result is malformed.</summary>

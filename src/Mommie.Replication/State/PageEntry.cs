@@ -19,9 +19,9 @@ internal readonly record struct PageEntry(ReadOnlyMemory<byte> Key, ReadOnlyMemo
         return new(cursor.ReadBlock(), cursor.ReadBlock());
     }
 
-    public static IEnumerable<PageEntry> All(Page page)
+    public static IEnumerable<PageEntry> All(ReadOnlyMemory<byte> page)
     {
-        for (var rest = page.Bytes; !rest.IsEmpty; )
+        for (var rest = page; !rest.IsEmpty; )
         {
             var entry = Read(rest);
             rest = rest[entry.Size..];
@@ -50,18 +50,8 @@ internal readonly record struct PageEntry(ReadOnlyMemory<byte> Key, ReadOnlyMemo
         return (offset, 0);
     }
 
-    /// <summary>A copy of a page in which a range is replaced by an entry, or by nothing.</summary>
-    public static Page Splice(ReadOnlySpan<byte> page, (int Offset, int Size) range, PageEntry? entry)
-    {
-        var size = entry?.Size ?? 0;
-        var bytes = GC.AllocateUninitializedArray<byte>(page.Length - range.Size + size);
-        page[..range.Offset].CopyTo(bytes);
-        entry?.WriteTo(bytes.AsSpan(range.Offset));
-        page[(range.Offset + range.Size)..].CopyTo(bytes.AsSpan(range.Offset + size));
-        return new(bytes);
-    }
-
-    public static Page ToPage(List<PageEntry> entries)
+    /// <summary>Sorts entries, and returns the bytes of their page.</summary>
+    public static byte[] Join(List<PageEntry> entries)
     {
         entries.Sort((a, b) => a.Key.Span.SequenceCompareTo(b.Key.Span));
         var bytes = GC.AllocateUninitializedArray<byte>(entries.Sum(entry => entry.Size));
@@ -72,10 +62,10 @@ internal readonly record struct PageEntry(ReadOnlyMemory<byte> Key, ReadOnlyMemo
             offset += entry.Size;
         }
 
-        return new(bytes);
+        return bytes;
     }
 
-    private void WriteTo(Span<byte> target)
+    public void WriteTo(Span<byte> target)
     {
         BinaryPrimitives.WriteInt32LittleEndian(target, Key.Length);
         Key.Span.CopyTo(target[Prefix..]);

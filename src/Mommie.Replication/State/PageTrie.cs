@@ -12,7 +12,11 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
 {
     private const int HashBits = 64;
 
-    private Node? root;
+    // A one-shot hash costs twice as much, for setting up its context.
+    [ThreadStatic]
+    private static IncrementalHash? sha256;
+
+    private TrieNode? root;
 
     public int MaxEntryBytes => maxEntryBytes;
 
@@ -24,29 +28,32 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
     public static ulong Hash(ReadOnlySpan<byte> key)
     {
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
-        SHA256.HashData(key, hash);
+        sha256 ??= IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        sha256.AppendData(key);
+        sha256.GetHashAndReset(hash);
         return BinaryPrimitives.ReadUInt64BigEndian(hash);
     }
 
+    /// <summary>The entry of a key; valid until the next write.</summary>
     public PageEntry? Find(ulong hash, ReadOnlySpan<byte> key)
     {
         var node = root;
-        for (var depth = 0; node is Branch branch; depth++)
+        for (var depth = 0; node is TrieBranch branch; depth++)
         {
-            node = branch.Children[Bit(hash, depth)];
+            node = branch[Bit(hash, depth)];
         }
 
-        return node is Leaf leaf && PageEntry.Locate(leaf.Page.Bytes.Span, key) is (var offset, > 0)
-            ? PageEntry.Read(leaf.Page.Bytes[offset..])
+        return node is TrieLeaf leaf && PageEntry.Locate(leaf.Bytes.Span, key) is (var offset, > 0)
+            ? PageEntry.Read(leaf.Bytes[offset..])
             : null;
     }
 
-    public void Set(ulong hash, PageEntry entry) => root = Update(root, 0, hash, entry.Key, entry);
+    public void Set(ulong hash, PageEntry entry) => Update(ref root, 0, hash, entry.Key.Span, entry);
 
-    public bool Remove(ulong hash, ReadOnlyMemory<byte> key)
+    public bool Remove(ulong hash, ReadOnlySpan<byte> key)
     {
         var before = Count;
-        root = Update(root, 0, hash, key, null);
+        Update(ref root, 0, hash, key, null);
         return Count < before;
     }
 
@@ -54,44 +61,52 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
 
     public void Restore(IEnumerable<Page> pages)
     {
-        var leaves = pages.Select(page => new Leaf(page, PageEntry.All(page).Count())).ToList();
-        root = Rebuild([.. leaves.Select(leaf => (Hash(PageEntry.First(leaf.Page).Key.Span), leaf))], 0);
+        var leaves = pages.Select(page => new TrieLeaf(page, PageEntry.All(page.Bytes).Count())).ToList();
+        root = Rebuild([.. leaves.Select(leaf => (Hash(PageEntry.Read(leaf.Bytes).Key.Span), leaf))], 0);
         Count = leaves.Sum(leaf => leaf.Count);
-        ByteCount = leaves.Sum(leaf => (long)leaf.Page.Bytes.Length);
+        ByteCount = leaves.Sum(leaf => (long)leaf.Length);
     }
 
     private static int Bit(ulong hash, int depth) => (int)(hash >> (HashBits - 1 - depth)) & 1;
 
-    private static void AddPages(Node? node, List<Page> pages)
+    private static void AddPages(TrieNode? node, List<Page> pages)
     {
-        if (node is Branch branch)
+        if (node is TrieBranch branch)
         {
-            AddPages(branch.Children[0], pages);
-            AddPages(branch.Children[1], pages);
+            AddPages(branch[0], pages);
+            AddPages(branch[1], pages);
         }
-        else if (node is Leaf leaf)
+        else if (node is TrieLeaf leaf)
         {
-            pages.Add(leaf.Page);
+            pages.Add(leaf.Share());
         }
     }
 
-    private static Node? Rebuild(List<(ulong Hash, Leaf Leaf)> leaves, int depth) =>
+    private static TrieNode? Rebuild(List<(ulong Hash, TrieLeaf Leaf)> leaves, int depth) =>
         leaves.Count <= 1 ? leaves.FirstOrDefault().Leaf
         : depth == HashBits ? throw new InvalidDataException("two pages of a PagedDictionary hold the same key")
-        : new Branch(side => Rebuild(leaves.FindAll(leaf => Bit(leaf.Hash, depth) == side), depth + 1));
+        : new TrieBranch(side => Rebuild(leaves.FindAll(leaf => Bit(leaf.Hash, depth) == side), depth + 1));
 
-    private Node? Update(Node? node, int depth, ulong hash, ReadOnlyMemory<byte> key, PageEntry? entry)
+    private void Update(ref TrieNode? node, int depth, ulong hash, ReadOnlySpan<byte> key, PageEntry? entry)
     {
-        if (node is Branch branch)
+        if (node is not TrieBranch branch)
         {
-            ref var child = ref branch.Children[Bit(hash, depth)];
-            child = Update(child, depth + 1, hash, key, entry);
-            return Merge(branch);
+            node = Update((TrieLeaf?)node, depth, key, entry);
+            return;
         }
 
-        var leaf = (Leaf?)node;
-        var page = leaf is null ? [] : leaf.Page.Bytes.Span;
-        var old = PageEntry.Locate(page, key.Span);
+        var before = ByteCount;
+        Update(ref branch[Bit(hash, depth)], depth + 1, hash, key, entry);
+        if (ByteCount < before)
+        {
+            node = Merge(branch);
+        }
+    }
+
+    private TrieNode? Update(TrieLeaf? leaf, int depth, ReadOnlySpan<byte> key, PageEntry? entry)
+    {
+        var page = leaf is null ? [] : leaf.Bytes.Span;
+        var old = PageEntry.Locate(page, key);
         if (old.Size == 0 && entry is null)
         {
             return leaf;
@@ -101,19 +116,28 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
         var count = (leaf?.Count ?? 0) + added;
         Count += added;
         ByteCount += grown;
-        return count == 0 ? null
-            : IsLeaf(count, page.Length + grown, depth) ? new Leaf(PageEntry.Splice(page, old, entry), count)
-            : Split(leaf!, entry!.Value, depth);
+        if (leaf is null || count == 0)
+        {
+            return count == 0 ? null : new TrieLeaf([entry!.Value]);
+        }
+
+        if (!IsLeaf(count, page.Length + grown, depth))
+        {
+            return Split(leaf, entry!.Value, depth);
+        }
+
+        leaf.Splice(old, entry);
+        return leaf;
     }
 
     private bool IsLeaf(int count, long bytes, int depth) => count == 1 || bytes <= maxPageBytes || depth == HashBits;
 
-    private Node? Split(Leaf leaf, PageEntry added, int depth)
+    private TrieNode? Split(TrieLeaf leaf, PageEntry added, int depth)
     {
-        var entries = PageEntry.All(leaf.Page).Where(e => !e.Key.Span.SequenceEqual(added.Key.Span)).Append(added);
+        var entries = PageEntry.All(leaf.Bytes).Where(e => !e.Key.Span.SequenceEqual(added.Key.Span)).Append(added);
         return Build([.. entries.Select(entry => (Hash(entry.Key.Span), entry))], depth);
 
-        Node? Build(List<(ulong Hash, PageEntry Entry)> items, int at)
+        TrieNode? Build(List<(ulong Hash, PageEntry Entry)> items, int at)
         {
             if (items.Count == 0)
             {
@@ -122,40 +146,24 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
 
             if (!IsLeaf(items.Count, items.Sum(item => (long)item.Entry.Size), at))
             {
-                return new Branch(side => Build(items.FindAll(item => Bit(item.Hash, at) == side), at + 1));
+                return new TrieBranch(side => Build(items.FindAll(item => Bit(item.Hash, at) == side), at + 1));
             }
 
             // A large value that only moves down keeps its page, and so its cached hash.
             var part = items.ConvertAll(item => item.Entry);
-            return part.Count == leaf.Count && !part.Contains(added)
-                ? leaf
-                : new Leaf(PageEntry.ToPage(part), part.Count);
+            return part.Count == leaf.Count && !part.Contains(added) ? leaf : new TrieLeaf(part);
         }
     }
 
-    private Node? Merge(Branch branch) =>
-        (branch.Children[0], branch.Children[1]) switch
+    private TrieNode? Merge(TrieBranch branch) =>
+        (branch[0], branch[1]) switch
         {
-            (Leaf only, null) => only,
-            (null, Leaf only) => only,
-            (Leaf a, Leaf b) when (long)a.Page.Bytes.Length + b.Page.Bytes.Length <= maxPageBytes => new Leaf(
-                PageEntry.ToPage([.. PageEntry.All(a.Page), .. PageEntry.All(b.Page)]),
-                a.Count + b.Count
-            ),
+            (TrieLeaf only, null) => only,
+            (null, TrieLeaf only) => only,
+            (TrieLeaf a, TrieLeaf b) when (long)a.Length + b.Length <= maxPageBytes => new TrieLeaf([
+                .. PageEntry.All(a.Bytes),
+                .. PageEntry.All(b.Bytes),
+            ]),
             _ => branch,
         };
-
-    private abstract class Node;
-
-    private sealed class Leaf(Page page, int count) : Node
-    {
-        public Page Page => page;
-
-        public int Count => count;
-    }
-
-    private sealed class Branch(Func<int, Node?> child) : Node
-    {
-        public Node?[] Children { get; } = [child(0), child(1)];
-    }
 }

@@ -7,7 +7,7 @@ namespace Mommie.Replication;
 
 /// <summary>
 /// A dictionary for large states, stored as immutable pages. It is history-independent: equal contents give equal pages and
-/// the same order of enumeration. A write replaces one page, and a snapshot copies none.
+/// the same order of enumeration. A write changes one page, and a snapshot copies none.
 /// </summary>
 /// <remarks>
 /// Keys are equal if their encodings are. Values are held encoded, so to change one, assign it again. Not thread-safe.
@@ -35,7 +35,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     public int Count => tries.Sum(trie => trie.Count);
 
     /// <summary>The size of all pages.</summary>
-    public long ByteCount => tries.Sum(trie => trie.ByteCount);
+    public long ByteCount => tries[0].ByteCount + tries[1].ByteCount + tries[2].ByteCount;
 
     /// <inheritdoc/>
     public IEnumerable<TKey> Keys => Entries().Select(entry => keys.Decode(entry.Key.Span));
@@ -62,7 +62,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
                 }
                 else
                 {
-                    trie.Remove(hash, entry.Key);
+                    trie.Remove(hash, entry.Key.Span);
                 }
             }
         }
@@ -122,18 +122,33 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
-    private PageTrie TrieOf(PageEntry entry) =>
-        Array.Find(tries, trie => entry.Size <= trie.MaxEntryBytes)
-        ?? throw new ArgumentException(
-            $"a key and its value take {entry.Size} bytes, and the limit is {Page.MaxLength}"
-        );
+    private PageTrie TrieOf(PageEntry entry)
+    {
+        foreach (var trie in tries)
+        {
+            if (entry.Size <= trie.MaxEntryBytes)
+            {
+                return trie;
+            }
+        }
 
-    private IEnumerable<PageEntry> Entries() => Snapshot().SelectMany(PageEntry.All);
+        throw new ArgumentException($"a key and its value take {entry.Size} bytes, and the limit is {Page.MaxLength}");
+    }
+
+    private IEnumerable<PageEntry> Entries() => Snapshot().SelectMany(page => PageEntry.All(page.Bytes));
 
     private PageEntry? Find(TKey key)
     {
         var encoded = keys.Encode(key);
         var hash = PageTrie.Hash(encoded);
-        return tries.Select(trie => trie.Find(hash, encoded)).FirstOrDefault(entry => entry is not null);
+        foreach (var trie in tries)
+        {
+            if (trie.Find(hash, encoded) is { } entry)
+            {
+                return entry;
+            }
+        }
+
+        return null;
     }
 }

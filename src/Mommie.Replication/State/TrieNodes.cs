@@ -1,0 +1,72 @@
+using Mommie.Runtime.Wire;
+
+namespace Mommie.Replication.State;
+
+/// <summary>A node of a <see cref="PageTrie"/>.</summary>
+internal abstract class TrieNode;
+
+/// <summary>An inner node: one child for each value of the next bit of the hash.</summary>
+internal sealed class TrieBranch(Func<int, TrieNode?> child) : TrieNode
+{
+    private TrieNode? zero = child(0);
+    private TrieNode? one = child(1);
+
+    public ref TrieNode? this[int bit] => ref bit == 0 ? ref zero : ref one;
+}
+
+/// <summary>A page that is copied on the first write after a snapshot, and changed in place until the next.</summary>
+internal sealed class TrieLeaf : TrieNode
+{
+    private const int MaxSpareBytes = 512;
+
+    // Exactly one of these is set.
+    private Page? shared;
+    private byte[]? owned;
+
+    public TrieLeaf(Page page, int count) => (shared, Length, Count) = (page, page.Bytes.Length, count);
+
+    public TrieLeaf(List<PageEntry> entries)
+    {
+        owned = PageEntry.Join(entries);
+        (Length, Count) = (owned.Length, entries.Count);
+    }
+
+    public int Count { get; private set; }
+
+    public int Length { get; private set; }
+
+    /// <summary>The entries; valid until the next <see cref="Splice"/>.</summary>
+    public ReadOnlyMemory<byte> Bytes => shared?.Bytes ?? owned.AsMemory(0, Length);
+
+    /// <summary>The entries as an immutable page: the same object until the next <see cref="Splice"/>.</summary>
+    public Page Share()
+    {
+        (shared, owned) = (shared ?? new(Bytes), null);
+        return shared;
+    }
+
+    /// <summary>Replaces one entry, or an empty range, by another entry or by nothing.</summary>
+    public void Splice((int Offset, int Size) range, PageEntry? entry)
+    {
+        var old = Bytes.Span;
+        var size = entry?.Size ?? 0;
+        Length += size - range.Size;
+        Count += (entry is null ? 0 : 1) - (range.Size == 0 ? 0 : 1);
+
+        // A buffer that has become much too large is replaced too, or small values would pin the memory of large ones.
+        var isInPlace = owned?.Length - Length is >= 0 and <= 2 * MaxSpareBytes;
+        if (!isInPlace)
+        {
+            owned = GC.AllocateUninitializedArray<byte>(Length + Math.Min(Length / 8, MaxSpareBytes));
+            shared = null;
+            old[..range.Offset].CopyTo(owned);
+        }
+
+        if (!isInPlace || size != range.Size)
+        {
+            old[(range.Offset + range.Size)..].CopyTo(owned.AsSpan(range.Offset + size));
+        }
+
+        entry?.WriteTo(owned.AsSpan(range.Offset));
+    }
+}
