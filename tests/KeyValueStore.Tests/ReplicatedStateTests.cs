@@ -1,4 +1,5 @@
 using System.Text;
+using System.Threading.Channels;
 using Mommie.Replication;
 using Mommie.Replication.Backups;
 using Mommie.Replication.Clients;
@@ -127,6 +128,84 @@ public sealed class ReplicatedStateTests
             batches.Add(result.Length);
             return result;
         }
+    }
+
+    [Fact]
+    public async Task Under_load_a_free_lane_waits_for_a_batch_as_large_as_those_in_flight()
+    {
+        var replica = NewReplica();
+        var sent = Channel.CreateUnbounded<(int Calls, Action Answer)>();
+        var batcher = new CallBatcher([Lane, Lane], 64 << 10);
+        var calls = Submit(22);
+        var (first, second) = (await NextAsync(), await NextAsync());
+        Assert.Equal((1, 1), (first.Calls, second.Calls));
+        first.Answer();
+        var large = await NextAsync();
+        Assert.Equal(20, large.Calls);
+
+        second.Answer();
+        await calls[1];
+        calls.AddRange(Submit(19));
+        Assert.Equal(0, sent.Reader.Count);
+        calls.AddRange(Submit(4));
+        var matching = await NextAsync();
+        Assert.Equal(20, matching.Calls);
+
+        // The last three never make a batch as large, and leave when nothing is in flight.
+        large.Answer();
+        matching.Answer();
+        (await NextAsync()).Answer();
+        Assert.Equal(45, Texts(await Task.WhenAll(calls)).Distinct().Count());
+
+        List<Task<CallAnswer>> Submit(int count) =>
+            [.. Enumerable.Range(0, count).Select(_ => batcher.SubmitAsync(Command("count"), Forever, Cancel))];
+
+        ValueTask<(int Calls, Action Answer)> NextAsync() => sent.Reader.ReadAsync(Cancel);
+
+        Task<PagedValue> Lane(PagedValue op)
+        {
+            var result = new TaskCompletionSource<PagedValue>();
+            sent.Writer.TryWrite(
+                (CallBatch.Decode(op)!.Calls.Count, () => result.SetResult(replica.Execute("c1", op)))
+            );
+            return result.Task;
+        }
+    }
+
+    [Fact]
+    public async Task Callers_that_time_out_or_call_again_never_strand_a_queued_call()
+    {
+        var replica = NewReplica();
+        var batcher = new CallBatcher([Lane, Lane, Lane], 2 << 10);
+        var answered = await Task.WhenAll(Enumerable.Range(0, 40).Select(CallAsync));
+        var counts = answered.SelectMany(Texts).ToList();
+        Assert.Equal(counts.Count, counts.Distinct().Count());
+
+        async Task<List<CallAnswer>> CallAsync(int seed)
+        {
+            var (random, answers) = (new Random(seed), new List<CallAnswer>());
+            while (answers.Count < 10 + seed)
+            {
+                var isPatient = random.Next(4) > 0;
+                try
+                {
+                    var timeout = isPatient ? TimeSpan.FromSeconds(30) : TimeSpan.Zero;
+                    answers.Add(await batcher.SubmitAsync(Command("count"), timeout, Cancel));
+                }
+                catch (OutcomeUnknownException) when (!isPatient) { }
+            }
+
+            return answers;
+        }
+
+        Task<PagedValue> Lane(PagedValue op) =>
+            Task.Run(() =>
+            {
+                lock (replica)
+                {
+                    return replica.Execute("c1", op);
+                }
+            });
     }
 
     [Fact]

@@ -10,16 +10,30 @@ internal delegate Task<PagedValue> Lane(PagedValue op);
 /// Packs concurrent calls into batches. Each lane has one batch in flight, and then takes the calls that have queued up, so
 /// no call waits for a timer.
 /// </summary>
+/// <remarks>
+/// A batch costs as much as a hundred calls. Under load a free lane therefore waits, as in Nagle's algorithm, until as many
+/// calls are queued as are in flight. It also lets callers that were just answered resume first, since many call again.
+/// </remarks>
 internal sealed class CallBatcher(IReadOnlyCollection<Lane> lanes, int maxBatchBytes)
 {
+    // With no more calls than this in flight, a free lane does not wait for the queue to grow.
+    private const int LightLoad = 8;
+
     private readonly Lock gate = new();
     private readonly LinkedList<PendingCall> queue = [];
     private readonly Stack<Lane> idle = new(lanes.Reverse());
     private int running = lanes.Count;
+    private long queuedBytes;
+    private int inFlight;
+    private int resuming;
     private Outcome lastSeen;
 
     // Set when the last lane has failed.
     private Exception? failure;
+
+    private bool IsBatchDue =>
+        queue.Count > 0
+        && (queuedBytes >= maxBatchBytes || (resuming == 0 && (inFlight <= LightLoad || queue.Count >= inFlight)));
 
     /// <exception cref="OutcomeUnknownException">No answer came.</exception>
     public async Task<Answer> SubmitAsync(Call call, TimeSpan timeout, CancellationToken cancellation)
@@ -43,6 +57,10 @@ internal sealed class CallBatcher(IReadOnlyCollection<Lane> lanes, int maxBatchB
             {
                 Withdraw(node);
             }
+            else if (node.Value.Answer.Task.IsCompletedSuccessfully)
+            {
+                Resume();
+            }
         }
     }
 
@@ -61,7 +79,6 @@ internal sealed class CallBatcher(IReadOnlyCollection<Lane> lanes, int maxBatchB
 
     private void Enqueue(LinkedListNode<PendingCall> node)
     {
-        Lane? lane;
         lock (gate)
         {
             if (failure is not null)
@@ -71,108 +88,139 @@ internal sealed class CallBatcher(IReadOnlyCollection<Lane> lanes, int maxBatchB
             }
 
             queue.AddLast(node);
-            idle.TryPop(out lane);
+            queuedBytes += node.Value.Call.Size;
         }
 
-        if (lane is not null)
-        {
-            _ = RunAsync(lane);
-        }
+        Dispatch();
     }
 
     private void Withdraw(LinkedListNode<PendingCall> node)
     {
         lock (gate)
         {
-            node.List?.Remove(node);
+            if (node.List is not null)
+            {
+                Dequeue(node);
+            }
         }
     }
 
-    private async Task RunAsync(Lane lane)
+    private void Dequeue(LinkedListNode<PendingCall> node)
     {
-        while (TakeBatch(lane) is (var nodes, var seen))
+        queue.Remove(node);
+        queuedBytes -= node.Value.Call.Size;
+    }
+
+    private void Resume()
+    {
+        if (Interlocked.Decrement(ref resuming) == 0)
+        {
+            Dispatch();
+        }
+    }
+
+    private void Dispatch()
+    {
+        if (TakeBatch() is { } batch)
+        {
+            _ = RunAsync(batch);
+        }
+    }
+
+    // Goes on while batches are due, and leaves those that are due at the same time to other lanes.
+    private async Task RunAsync(Batch first)
+    {
+        for (var batch = first; batch is not null; batch = TakeBatch())
         {
             try
             {
-                var batch = new CallBatch(Random.Shared.NextInt64(), seen, nodes.ConvertAll(node => node.Value.Call));
-                Complete(nodes, AnswerBatch.Decode(await lane(batch.Encode()).ConfigureAwait(false)));
+                var calls = new CallBatch(
+                    Random.Shared.NextInt64(),
+                    batch.Seen,
+                    batch.Nodes.ConvertAll(node => node.Value.Call)
+                );
+                var answering = batch.Lane(calls.Encode());
+                Dispatch();
+                Complete(batch, AnswerBatch.Decode(await answering.ConfigureAwait(false)));
             }
             catch (Exception e)
             {
-                Fail(nodes.Select(node => node.Value), e);
-                RetireLane(e);
-                return;
+                Fail(batch.Nodes.Select(node => node.Value), e);
+                RetireLane(batch, e);
             }
         }
     }
 
-    // Null if no call waits; the lane is then idle.
-    private (List<LinkedListNode<PendingCall>> Nodes, Outcome Seen)? TakeBatch(Lane lane)
+    // Null if no lane is free, or no batch is due.
+    private Batch? TakeBatch()
     {
         lock (gate)
         {
+            if (!IsBatchDue || !idle.TryPop(out var lane))
+            {
+                return null;
+            }
+
             var nodes = new List<LinkedListNode<PendingCall>>();
             var bytes = 0;
             while (queue.First is { } next && (nodes.Count == 0 || bytes + next.Value.Call.Size <= maxBatchBytes))
             {
                 bytes += next.Value.Call.Size;
                 nodes.Add(next);
-                queue.RemoveFirst();
+                Dequeue(next);
             }
 
-            if (nodes.Count == 0)
-            {
-                idle.Push(lane);
-                return null;
-            }
-
-            var seen = lastSeen;
+            inFlight += nodes.Count;
+            var batch = new Batch(lane, nodes, lastSeen);
             lastSeen = default;
-            return (nodes, seen);
+            return batch;
         }
     }
 
-    private void Complete(List<LinkedListNode<PendingCall>> nodes, AnswerBatch result)
+    private void Complete(Batch batch, AnswerBatch result)
     {
         lock (gate)
         {
             // An outcome with a state digest is rare, and stays until a batch has reported it.
             lastSeen = lastSeen.State == 0 ? result.Outcome : lastSeen;
-            foreach (var unexecuted in nodes.Skip(result.Answers.Count).Reverse())
+            foreach (var unexecuted in batch.Nodes.Skip(result.Answers.Count).Reverse())
             {
                 if (!unexecuted.Value.Answer.Task.IsCompleted)
                 {
                     queue.AddFirst(unexecuted);
+                    queuedBytes += unexecuted.Value.Call.Size;
                 }
             }
+
+            inFlight -= batch.Nodes.Count;
+            Interlocked.Add(ref resuming, Math.Min(batch.Nodes.Count, result.Answers.Count));
+            idle.Push(batch.Lane);
         }
 
-        foreach (var (node, answer) in nodes.Zip(result.Answers))
+        foreach (var (node, answer) in batch.Nodes.Zip(result.Answers))
         {
-            node.Value.Answer.TrySetResult(answer);
+            if (!node.Value.Answer.TrySetResult(answer))
+            {
+                Resume();
+            }
         }
     }
 
-    private void RetireLane(Exception cause)
+    private void RetireLane(Batch lost, Exception cause)
     {
-        Lane? other;
         lock (gate)
         {
+            inFlight -= lost.Nodes.Count;
             if (--running == 0)
             {
                 failure = cause;
                 Fail(queue, cause);
                 queue.Clear();
             }
-
-            idle.TryPop(out other);
-        }
-
-        if (other is not null)
-        {
-            _ = RunAsync(other);
         }
     }
+
+    private sealed record Batch(Lane Lane, List<LinkedListNode<PendingCall>> Nodes, Outcome Seen);
 
     private sealed record PendingCall(Call Call)
     {
