@@ -2,10 +2,12 @@ using System.Net;
 using System.Text;
 using System.Text.Unicode;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using Mommie.Replication;
 
 namespace KeyValueStore;
@@ -17,17 +19,28 @@ internal sealed class Gateway(IStoreClient client, int replicas)
     private const int MaxValueBytes = 1 << 20;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
-    private static readonly IResult NotText = Say(StatusCodes.Status400BadRequest, "keys and values are text in UTF-8");
-    private static readonly IResult TooLarge = Say(
+    private static readonly Response NotText = Say(
+        StatusCodes.Status400BadRequest,
+        "keys and values are text in UTF-8"
+    );
+    private static readonly Response TooLarge = Say(
         StatusCodes.Status413PayloadTooLarge,
         $"a key takes {MaxKeyBytes} bytes at most, and a value {MaxValueBytes}"
     );
+
+    private static readonly Response Stored = Say(StatusCodes.Status200OK, "stored");
 
     public static async Task<int> RunAsync(Line line)
     {
         var keys = StoreKeys.Read(line);
         var builder = WebApplication.CreateSlimBuilder();
         builder.UseStoreDefaults(line);
+
+        // No handler blocks, so none needs a hand-over to another thread.
+        builder.WebHost.UseSockets(sockets => sockets.UnsafePreferInlineScheduling = true);
+
+        // While this category is on at any level, every request starts an Activity.
+        builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
         AddClient(
             builder.Services,
             keys,
@@ -43,8 +56,7 @@ internal sealed class Gateway(IStoreClient client, int replicas)
         var gateway = new Gateway(client, keys.Members("R").Count);
 
         app.Urls.Add(line.Http);
-        app.MapPut("/{**key}", gateway.PutAsync);
-        app.MapGet("/{**key}", gateway.GetAsync);
+        app.Run(gateway.ServeAsync);
         await app.StartAsync();
         if (await gateway.AwaitServiceAsync(app.Lifetime.ApplicationStopping))
         {
@@ -79,7 +91,7 @@ internal sealed class Gateway(IStoreClient client, int replicas)
         return WebUtility.UrlDecodeToBytes(escaped, 0, escaped.Length);
     }
 
-    private static IResult? Validate(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value) =>
+    private static Response? Validate(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value) =>
         key.Length > MaxKeyBytes || value.Length > MaxValueBytes ? TooLarge
         : !Utf8.IsValid(key) || !Utf8.IsValid(value) ? NotText
         : key.IsEmpty ? Say(StatusCodes.Status400BadRequest, "the path is the key: /colour")
@@ -87,7 +99,7 @@ internal sealed class Gateway(IStoreClient client, int replicas)
             ? Say(StatusCodes.Status400BadRequest, "neither a key nor a value contains a NUL")
         : null;
 
-    private static IResult Say(int status, string sentence) => Results.Text(sentence + "\n", statusCode: status);
+    private static Response Say(int status, string sentence) => new(status, Encoding.UTF8.GetBytes(sentence + "\n"));
 
     // False if the host stops first, or the service will never answer.
     private async Task<bool> AwaitServiceAsync(CancellationToken stopping)
@@ -113,16 +125,32 @@ internal sealed class Gateway(IStoreClient client, int replicas)
         return false;
     }
 
-    private async Task<IResult> PutAsync(HttpRequest request)
+    private async Task ServeAsync(HttpContext context)
+    {
+        var (request, response) = (context.Request, context.Response);
+        var isPut = HttpMethods.IsPut(request.Method);
+        if (!isPut && !HttpMethods.IsGet(request.Method))
+        {
+            response.StatusCode = StatusCodes.Status405MethodNotAllowed;
+            response.Headers.Allow = "GET, PUT";
+            return;
+        }
+
+        var (status, body) = await AnswerAsync(KeyOf(request), isPut ? await BodyOfAsync(request) : null);
+        response.StatusCode = status;
+        response.ContentType = "text/plain; charset=utf-8";
+        response.ContentLength = body.Length;
+        await response.BodyWriter.WriteAsync(body);
+    }
+
+    private static async ValueTask<byte[]> BodyOfAsync(HttpRequest request)
     {
         var body = new byte[Math.Min(request.ContentLength ?? long.MaxValue, MaxValueBytes + 1)];
         var length = await request.Body.ReadAtLeastAsync(body, body.Length, throwOnEndOfStream: false);
-        return await AnswerAsync(KeyOf(request), length == body.Length ? body : body[..length]);
+        return length == body.Length ? body : body[..length];
     }
 
-    private Task<IResult> GetAsync(HttpRequest request) => AnswerAsync(KeyOf(request), null);
-
-    private async Task<IResult> AnswerAsync(byte[] key, byte[]? value)
+    private async Task<Response> AnswerAsync(byte[] key, byte[]? value)
     {
         if (Validate(key, value) is { } refusal)
         {
@@ -132,9 +160,9 @@ internal sealed class Gateway(IStoreClient client, int replicas)
         try
         {
             var found = await client.InvokeAsync(new(Encoding.UTF8.GetString(key), value), CancellationToken.None);
-            return value is not null ? Say(StatusCodes.Status200OK, "stored")
+            return value is not null ? Stored
                 : found.Value is null ? Say(StatusCodes.Status404NotFound, "there is nothing under this key")
-                : Results.Bytes(found.Value, "text/plain; charset=utf-8");
+                : new(StatusCodes.Status200OK, found.Value);
         }
         catch (CommandRejectedException e)
         {
@@ -153,4 +181,6 @@ internal sealed class Gateway(IStoreClient client, int replicas)
             );
         }
     }
+
+    private sealed record Response(int Status, byte[] Body);
 }
