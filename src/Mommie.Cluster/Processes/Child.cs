@@ -49,6 +49,9 @@ internal sealed class Child : IAsyncDisposable
         };
         // The tool collects with all processors, as one process: many that do so would take turns.
         start.Environment["DOTNET_gcServer"] = "0";
+
+        // Profile-guided optimisation compiles hot methods twice, on cores that all the processes share.
+        start.Environment.TryAdd("DOTNET_TieredPGO", "0");
         try
         {
             process = Process.Start(start)!;
