@@ -1,3 +1,5 @@
+using System.Buffers;
+
 namespace Mommie.Runtime.Modules.Logs;
 
 /// <summary>A position between two groups of a log file, from which groups are read or appended.</summary>
@@ -7,6 +9,9 @@ namespace Mommie.Runtime.Modules.Logs;
 /// <param name="Check">The checksum of the preceding group, or of the header.</param>
 internal sealed record LogCursor(ILogStorage Storage, LogHeader Header, long End, byte[] Check)
 {
+    // Copying so much is cheaper than a second system call.
+    private const int MaxCopiedBytes = 1 << 16;
+
     private static readonly byte[] Zeros = new byte[1 << 16];
 
     /// <summary>Empties a file, and writes a header. Nothing is flushed.</summary>
@@ -39,8 +44,16 @@ internal sealed record LogCursor(ILogStorage Storage, LogHeader Header, long End
     {
         Span<byte> head = stackalloc byte[LogGroup.HeadSize];
         LogGroup.WriteHead(head, Header.Mark, Check, content);
-        Storage.Write(End, head);
-        Storage.Write(End + head.Length, content);
+        if (content.Length > MaxCopiedBytes)
+        {
+            Storage.Write(End, head);
+            Storage.Write(End + head.Length, content);
+        }
+        else
+        {
+            WriteTogether(head, content);
+        }
+
         return After(head, content.Length);
     }
 
@@ -69,6 +82,15 @@ internal sealed record LogCursor(ILogStorage Storage, LogHeader Header, long End
         }
 
         return true;
+    }
+
+    private void WriteTogether(ReadOnlySpan<byte> head, ReadOnlySpan<byte> content)
+    {
+        var group = ArrayPool<byte>.Shared.Rent(head.Length + content.Length);
+        head.CopyTo(group);
+        content.CopyTo(group.AsSpan(head.Length));
+        Storage.Write(End, group.AsSpan(0, head.Length + content.Length));
+        ArrayPool<byte>.Shared.Return(group);
     }
 
     private LogCursor After(Span<byte> head, int length) =>
