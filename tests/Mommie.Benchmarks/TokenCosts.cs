@@ -12,17 +12,20 @@ internal static class TokenCosts
     internal static void Print(int count)
     {
         foreach (var (authentication, evidence) in Combinations)
-            Print(authentication, evidence, Math.Max(1, count / 10) * 10);
+            Print(authentication, evidence, Math.Max(1, count / 10) * 10, 1);
+        Print("HMAC-SHA256", "", Math.Max(1, count / 200) * 10, 64);
+        Print("HMAC-SHA256", "ED25519", Math.Max(1, count / 200) * 10, 64);
     }
 
-    private static void Print(string authentication, string evidence, int count)
+    /// <summary>Figures are per statement, for <paramref name="count"/> messages of <paramref name="batch"/> statements.</summary>
+    private static void Print(string authentication, string evidence, int count, int batch)
     {
         var lines = evidence == "" ? [] : new[] { Line("c", "r1 r2 r3", evidence) };
         var deployment = Of([Line("c", "r1 r2 r3", authentication)], lines);
         var auditors = evidence == "" ? Auditors.NoOne : Auditors.Of(Set("r1 r2 r3"));
         var verifiers = Set("r1 r2 r3");
         var statements = Enumerable
-            .Range(0, count + 1)
+            .Range(0, (count + 1) * batch)
             .Select(i => new Runtime.Nodes.WireStatement(
                 new("c"),
                 verifiers,
@@ -33,9 +36,11 @@ internal static class TokenCosts
                     .Concat(BitConverter.GetBytes(i))
                     .ToArray()
             ))
+            .Select(statement => new Sealing(statement, []))
+            .Chunk(batch)
             .ToArray();
         var messages = new byte[count + 1][];
-        var opened = new List<OpenedStatement>(count + 1);
+        var opened = new List<OpenedStatement>((count + 1) * batch);
 
         // The first one makes keys ready, and is not counted.
         Seal(0, 1);
@@ -43,7 +48,7 @@ internal static class TokenCosts
         var sealing = Measure(Seal);
         var opening = Measure(Open);
         Console.WriteLine(
-            $"{authentication, -18}{evidence, -8} seal {sealing.Time, 8:F2} us {sealing.Bytes, 5} B  open {opening.Time, 8:F2} us {opening.Bytes, 5} B  message {messages[1].Length} B"
+            $"{authentication, -18}{evidence, -8} x{batch, -2} seal {sealing.Time, 8:F2} us {sealing.Bytes, 5} B  open {opening.Time, 8:F2} us {opening.Bytes, 5} B  message {messages[1].Length / batch} B"
         );
 
         void Seal(int from, int to)
@@ -53,7 +58,10 @@ internal static class TokenCosts
             for (var i = from; i < to; i++)
             {
                 message.ResetWrittenCount();
-                notary.Seal(statements[i], [], new("r1"), message);
+                if (batch == 1)
+                    notary.Seal(statements[i][0].Statement, [], new("r1"), message);
+                else
+                    notary.Seal(statements[i], new("r1"), message);
                 messages[i] = message.WrittenSpan.ToArray();
             }
         }
@@ -81,7 +89,7 @@ internal static class TokenCosts
                 best = Math.Min(best, Stopwatch.GetElapsedTime(start).TotalMicroseconds / part);
             }
 
-            return (best, (GC.GetAllocatedBytesForCurrentThread() - bytes) / count);
+            return (best / batch, (GC.GetAllocatedBytesForCurrentThread() - bytes) / count / batch);
         }
     }
 }

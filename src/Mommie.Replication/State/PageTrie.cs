@@ -12,10 +12,6 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
 {
     private const int HashBits = 64;
 
-    // A one-shot hash costs twice as much, for setting up its context.
-    [ThreadStatic]
-    private static IncrementalHash? sha256;
-
     private TrieNode? root;
 
     public int MaxEntryBytes => maxEntryBytes;
@@ -28,9 +24,7 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
     public static ulong Hash(ReadOnlySpan<byte> key)
     {
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
-        sha256 ??= IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        sha256.AppendData(key);
-        sha256.GetHashAndReset(hash);
+        SHA256.HashData(key, hash);
         return BinaryPrimitives.ReadUInt64BigEndian(hash);
     }
 

@@ -270,9 +270,12 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
             return null;
         }
 
-        if (covered.Count > 0)
+        foreach (var scheme in covered)
         {
-            verified.AddRange(covered.Where(s => Covers(s) && !verified.Contains(s)));
+            if (Covers(scheme) && !verified.Contains(scheme))
+            {
+                verified.Add(scheme);
+            }
         }
 
         return CheckEvidence(text, list, true, out var statement)

@@ -30,7 +30,7 @@ internal sealed class Sealer(NotaryParts parts) : IDisposable
     private readonly ByteWriter cited = new();
     private readonly Sha256 hash = new();
     private readonly byte[] digest = new byte[SHA256.HashSizeInBytes];
-    private readonly SortedSet<int> covered = [];
+    private readonly List<int> covered = [];
 
     // The last token over a message: it serves for the next receiver, too.
     private (TokenKind Kind, Token Token) lastOverMessage = (default, new(Scheme.Channel, []));
@@ -81,7 +81,7 @@ internal sealed class Sealer(NotaryParts parts) : IDisposable
     /// <param name="message">Where to.</param>
     public void Seal(IReadOnlyList<Sealing> batch, int receiver, IBufferWriter<byte> message)
     {
-        writer.Prepare([.. batch.Select(s => s.Statement)], receiver);
+        writer.Prepare(batch, receiver);
         main.Clear();
         covered.Clear();
         foreach (var (statement, citing) in batch)
@@ -91,7 +91,12 @@ internal sealed class Sealer(NotaryParts parts) : IDisposable
             var count = citing.Count == 0 ? 0 : writer.Cite(statement, citing, receiver, cited);
             main.Int(count);
             main.Bytes(cited.Written);
-            if (count > 0 && parts.Identity(parts.Me, receiver) is var identity && identity != Scheme.Channel)
+            if (
+                count > 0
+                && parts.Identity(parts.Me, receiver) is var identity
+                && identity != Scheme.Channel
+                && !covered.Contains(identity)
+            )
             {
                 covered.Add(identity);
             }
@@ -99,6 +104,7 @@ internal sealed class Sealer(NotaryParts parts) : IDisposable
 
         cited.Clear();
         text.Clear();
+        covered.Sort();
         text.Short(covered.Count);
         foreach (var scheme in covered)
         {

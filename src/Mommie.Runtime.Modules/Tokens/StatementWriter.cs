@@ -12,6 +12,7 @@ internal sealed class StatementWriter(NotaryParts parts)
 
     private readonly List<int> needed = [];
     private readonly HashSet<WireStatement> done = [];
+    private readonly PathHasher hasher = new();
 
     // Tokens of statements for NOONE, of which no evidence is kept: they serve for their next receivers, too.
     private readonly Dictionary<WireStatement, List<Token>> recent = [];
@@ -23,7 +24,7 @@ internal sealed class StatementWriter(NotaryParts parts)
     /// <param name="covered">
     /// Null, or takes the schemes with a key for each pair: one token over the batch stands for theirs, which are left out.
     /// </param>
-    public void Write(WireStatement statement, int receiver, ByteWriter writer, SortedSet<int>? covered = null)
+    public void Write(WireStatement statement, int receiver, ByteWriter writer, List<int>? covered = null)
     {
         var read = parts.Read(statement);
         parts.Rules.Needed(read, receiver, needed);
@@ -65,11 +66,12 @@ internal sealed class StatementWriter(NotaryParts parts)
     /// </summary>
     /// <param name="batch">Statements of this node.</param>
     /// <param name="receiver">Whom they are for.</param>
-    public void Prepare(IReadOnlyList<WireStatement> batch, int receiver)
+    public void Prepare(IReadOnlyList<Sealing> batch, int receiver)
     {
-        var leaves = new SortedDictionary<int, List<(WireStatement Statement, byte[] Leaf)>>();
-        foreach (var statement in batch)
+        var trees = new SortedList<int, (List<WireStatement> Statements, ByteWriter Leaves)>();
+        for (var i = 0; i < batch.Count; i++)
         {
+            var statement = batch[i].Statement;
             var read = parts.Read(statement);
             parts.Rules.Needed(read, receiver, needed);
             foreach (var scheme in needed)
@@ -79,24 +81,33 @@ internal sealed class StatementWriter(NotaryParts parts)
                     && Known(statement, scheme) is null
                 )
                 {
-                    leaves.TryAdd(scheme, []);
-                    leaves[scheme].Add((statement, HashTree.Leaf(read.Whole)));
+                    if (!trees.TryGetValue(scheme, out var tree))
+                    {
+                        trees.Add(scheme, tree = ([], new()));
+                    }
+
+                    tree.Statements.Add(statement);
+                    tree.Leaves.Bytes(hasher.Leaf(read.Whole));
                 }
             }
         }
 
-        foreach (var (scheme, together) in leaves)
+        foreach (var (scheme, (statements, leaves)) in trees)
         {
-            if (together.Count > 1)
+            if (statements.Count > 1)
             {
-                var (root, paths) = HashTree.Build([.. together.Select(t => t.Leaf)]);
-                var token = new byte[parts.Lines.Schemes[scheme].Mechanism.TokenSize];
-                parts.Authenticator.Make(scheme, TokenKind.Root, parts.Me, root, token);
-                for (var i = 0; i < paths.Length; i++)
-                {
-                    Keep(together[i].Statement, new(scheme, [.. paths[i], .. token]));
-                }
+                SealRoot(scheme, statements, HashTree.Build(leaves.Written));
             }
+        }
+    }
+
+    private void SealRoot(int scheme, List<WireStatement> statements, List<byte[]> levels)
+    {
+        var token = new byte[parts.Lines.Schemes[scheme].Mechanism.TokenSize];
+        parts.Authenticator.Make(scheme, TokenKind.Root, parts.Me, levels[^1], token);
+        for (var i = 0; i < statements.Count; i++)
+        {
+            Keep(statements[i], new(scheme, HashTree.TokenOf(levels, i, token)));
         }
     }
 
@@ -105,14 +116,13 @@ internal sealed class StatementWriter(NotaryParts parts)
         in StatementText read,
         int receiver,
         ByteWriter writer,
-        SortedSet<int>? covered
+        List<int>? covered
     )
     {
         writer.Bytes(read.Whole);
         if (covered is not null)
         {
-            covered.UnionWith(needed.Where(s => !parts.Lines.Schemes[s].IsShown));
-            needed.RemoveAll(s => !parts.Lines.Schemes[s].IsShown);
+            MovePairwise(covered);
         }
 
         writer.Short(needed.Count);
@@ -127,6 +137,22 @@ internal sealed class StatementWriter(NotaryParts parts)
                 writer.Short(scheme);
                 var token = writer.Take(parts.Lines.Schemes[scheme].Mechanism.TokenSize);
                 parts.Authenticator.Make(scheme, TokenKind.Statement, receiver, read.Whole, token);
+            }
+        }
+    }
+
+    private void MovePairwise(List<int> covered)
+    {
+        for (var i = needed.Count - 1; i >= 0; i--)
+        {
+            if (!parts.Lines.Schemes[needed[i]].IsShown)
+            {
+                if (!covered.Contains(needed[i]))
+                {
+                    covered.Add(needed[i]);
+                }
+
+                needed.RemoveAt(i);
             }
         }
     }
@@ -153,7 +179,11 @@ internal sealed class StatementWriter(NotaryParts parts)
 
         var read = parts.Read(statement);
         needed.Clear();
-        needed.AddRange(tokens.Select(t => t.Scheme));
+        foreach (var token in tokens)
+        {
+            needed.Add(token.Scheme);
+        }
+
         if (!parts.Rules.Convinces(read, receiver, needed))
         {
             return false;
@@ -161,7 +191,7 @@ internal sealed class StatementWriter(NotaryParts parts)
 
         writer.Bytes(read.Whole);
         writer.Short(tokens.Length);
-        foreach (var token in tokens.OrderBy(t => t.Scheme))
+        foreach (var token in tokens.Length > 1 ? [.. tokens.OrderBy(t => t.Scheme)] : tokens)
         {
             TokenList.Write(writer, parts.Lines.Schemes[token.Scheme], token.Bytes);
         }

@@ -19,47 +19,57 @@ internal static class HashTree
     /// <summary>How many steps a path has at most.</summary>
     public const int MostSteps = 16;
 
-    private const int Size = SHA256.HashSizeInBytes;
-    private const byte LeafTag = 0;
-    private const byte NodeTag = 1;
+    /// <summary>Precedes the text of a leaf.</summary>
+    public const byte LeafTag = 0;
 
-    /// <summary>The hash of a text as a leaf.</summary>
-    /// <param name="text">The text.</param>
-    /// <returns>Its hash.</returns>
-    public static byte[] Leaf(ReadOnlySpan<byte> text)
-    {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        hash.AppendData([LeafTag]);
-        hash.AppendData(text);
-        return hash.GetHashAndReset();
-    }
+    private const byte NodeTag = 1;
+    private const int Size = SHA256.HashSizeInBytes;
 
     /// <summary>Builds the tree.</summary>
-    /// <param name="leaves">The hashes of the texts: 1 to 65,536.</param>
-    /// <returns>The root, and the path of each leaf.</returns>
-    public static (byte[] Root, byte[][] Paths) Build(IReadOnlyList<byte[]> leaves)
+    /// <param name="leaves">The hashes of the texts, side by side: 1 to 65,536.</param>
+    /// <returns>Its levels, from the leaves to the root.</returns>
+    public static List<byte[]> Build(ReadOnlySpan<byte> leaves)
     {
-        var level = leaves.ToList();
-        var places = Enumerable.Range(0, leaves.Count).ToArray();
-        var steps = leaves.Select(_ => new List<(bool IsLeft, byte[] Hash)>()).ToArray();
-        while (level.Count > 1)
+        List<byte[]> levels = [leaves.ToArray()];
+        while (levels[^1] is { Length: > Size } level)
         {
-            for (var i = 0; i < places.Length; i++)
+            var pairs = level.Length / (2 * Size);
+            var parents = new byte[level.Length - (pairs * Size)];
+            for (var i = 0; i < pairs; i++)
             {
-                // The last of an odd number goes up by itself.
-                var other = places[i] ^ 1;
-                if (other < level.Count)
-                {
-                    steps[i].Add((other < places[i], level[other]));
-                }
-
-                places[i] /= 2;
+                HashChildren(level.AsSpan(2 * i * Size, 2 * Size), parents.AsSpan(i * Size, Size));
             }
 
-            level = [.. level.Chunk(2).Select(pair => pair.Length == 1 ? pair[0] : Node(pair[0], pair[1]))];
+            // The last of an odd number goes up by itself.
+            level.AsSpan(2 * pairs * Size).CopyTo(parents.AsSpan(pairs * Size));
+            levels.Add(parents);
         }
 
-        return (level[0], [.. steps.Select(Write)]);
+        return levels;
+    }
+
+    /// <summary>The path of a leaf, followed by the token over the root.</summary>
+    /// <param name="levels">The tree.</param>
+    /// <param name="index">The number of the leaf.</param>
+    /// <param name="token">The token.</param>
+    /// <returns>The bytes.</returns>
+    public static byte[] TokenOf(List<byte[]> levels, int index, ReadOnlySpan<byte> token)
+    {
+        Span<byte> path = stackalloc byte[HeadSize + (MostSteps * Size)];
+        var (steps, lefts) = (0, 0);
+        for (var level = 0; level < levels.Count - 1; level++, index /= 2)
+        {
+            var sibling = index ^ 1;
+            if (sibling * Size < levels[level].Length)
+            {
+                levels[level].AsSpan(sibling * Size, Size).CopyTo(path[(HeadSize + (steps * Size))..]);
+                lefts |= (index & 1) << steps++;
+            }
+        }
+
+        path[0] = (byte)steps;
+        BinaryPrimitives.WriteUInt16LittleEndian(path[1..], (ushort)lefts);
+        return [.. path[..(HeadSize + (steps * Size))], .. token];
     }
 
     /// <summary>How long a path is that begins with some bytes.</summary>
@@ -70,46 +80,15 @@ internal static class HashTree
             ? HeadSize + (bytes[0] * Size)
             : 0;
 
-    /// <summary>The root to which a path leads from a text.</summary>
-    /// <param name="text">The text.</param>
-    /// <param name="path">The path, of the length that <see cref="LengthOf"/> says.</param>
-    /// <returns>The root.</returns>
-    public static byte[] Root(ReadOnlySpan<byte> text, ReadOnlySpan<byte> path)
-    {
-        var reached = Leaf(text);
-        var lefts = BitsOf(path);
-        for (var i = 0; i < path[0]; i++)
-        {
-            var other = path.Slice(HeadSize + (i * Size), Size);
-            reached = (lefts & (1 << i)) != 0 ? Node(other, reached) : Node(reached, other);
-        }
+    /// <summary>For each step of a path, whether the sibling is the left child.</summary>
+    public static int BitsOf(ReadOnlySpan<byte> path) => BinaryPrimitives.ReadUInt16LittleEndian(path[1..]);
 
-        return reached;
-    }
-
-    private static int BitsOf(ReadOnlySpan<byte> path) => BinaryPrimitives.ReadUInt16LittleEndian(path[1..]);
-
-    private static byte[] Node(ReadOnlySpan<byte> left, ReadOnlySpan<byte> right)
+    /// <summary>Hashes two hashes that stand side by side.</summary>
+    public static void HashChildren(ReadOnlySpan<byte> children, Span<byte> parent)
     {
         Span<byte> text = stackalloc byte[1 + (2 * Size)];
         text[0] = NodeTag;
-        left.CopyTo(text[1..]);
-        right.CopyTo(text[(1 + Size)..]);
-        return SHA256.HashData(text);
-    }
-
-    private static byte[] Write(List<(bool IsLeft, byte[] Hash)> steps)
-    {
-        var path = new byte[HeadSize + (steps.Count * Size)];
-        path[0] = (byte)steps.Count;
-        var lefts = 0;
-        for (var i = 0; i < steps.Count; i++)
-        {
-            lefts |= steps[i].IsLeft ? 1 << i : 0;
-            steps[i].Hash.CopyTo(path, HeadSize + (i * Size));
-        }
-
-        BinaryPrimitives.WriteUInt16LittleEndian(path.AsSpan(1), (ushort)lefts);
-        return path;
+        children.CopyTo(text[1..]);
+        SHA256.HashData(text, parent);
     }
 }

@@ -10,6 +10,11 @@ internal sealed class RootCheck(NotaryParts parts)
     private const int Remembered = 1 << 10;
 
     private readonly HashSet<(int Scheme, int Issuer, UInt128, UInt128)> good = [];
+    private readonly PathHasher paths = new();
+
+    // The root and token that were checked last, and their hash.
+    private readonly ByteWriter signed = new();
+    private (UInt128, UInt128) signedDigest;
 
     /// <summary>Checks a token of a statement.</summary>
     /// <param name="scheme">The number of its scheme.</param>
@@ -30,7 +35,7 @@ internal sealed class RootCheck(NotaryParts parts)
             return parts.Authenticator.Check(scheme, TokenKind.Statement, issuer, text.Whole, token);
         }
 
-        var root = HashTree.Root(text.Whole, token[..pathLength]);
+        var root = paths.Root(text.Whole, token[..pathLength]);
         var key = KeyOf(scheme, issuer, root, token[pathLength..]);
         if (good.Contains(key))
         {
@@ -50,15 +55,23 @@ internal sealed class RootCheck(NotaryParts parts)
         return good.Add(key);
     }
 
-    private static (int Scheme, int Issuer, UInt128, UInt128) KeyOf(
+    private (int Scheme, int Issuer, UInt128, UInt128) KeyOf(
         int scheme,
         int issuer,
         ReadOnlySpan<byte> root,
         ReadOnlySpan<byte> token
     )
     {
-        Span<UInt128> digest = stackalloc UInt128[2];
-        SHA256.HashData([.. root, .. token], MemoryMarshal.AsBytes(digest));
-        return (scheme, issuer, digest[0], digest[1]);
+        if (!signed.Written.StartsWith(root) || !signed.Written[root.Length..].SequenceEqual(token))
+        {
+            signed.Clear();
+            signed.Bytes(root);
+            signed.Bytes(token);
+            Span<UInt128> digest = stackalloc UInt128[2];
+            SHA256.HashData(signed.Written, MemoryMarshal.AsBytes(digest));
+            signedDigest = (digest[0], digest[1]);
+        }
+
+        return (scheme, issuer, signedDigest.Item1, signedDigest.Item2);
     }
 }
