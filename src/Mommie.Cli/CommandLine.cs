@@ -34,6 +34,7 @@ internal static class CommandLine
         ("Generate", "generate", GenerateCommand.Build),
         ("Generate", "keys", KeysCommand.Build),
         ("Generate", "emit-deploy", EmitDeployCommand.Build),
+        ("Run", "optimize", OptimizeCommand.Build),
         ("Run", "run", RunCommand.Build),
         ("Run", "node", NodeCommand.Build),
         ("Run", "status", StatusCommand.Build),

@@ -51,6 +51,9 @@ internal sealed record RunReport
     /// <summary>What else happened.</summary>
     internal required IReadOnlyList<string> Notes { get; init; }
 
+    /// <summary>How the deployment could be made faster; null if nothing stands out.</summary>
+    internal string? Advice { get; init; }
+
     /// <summary>What is wrong, and what one should know.</summary>
     internal required IReadOnlyList<Diagnostic> Diagnostics { get; init; }
 

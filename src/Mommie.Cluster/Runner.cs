@@ -46,6 +46,8 @@ internal sealed class Runner(RunContext context, RunOptions options, Dialogue us
         if (GrowthSummary.Of(loaded.Program) is { } growth)
             user.Note(growth);
         var report = RunAsync(plan, casting, assembly, scratch).GetAwaiter().GetResult();
+        if (!context.Cancel.IsCancellationRequested)
+            report = report with { Advice = Optimizing.BatchingAdvice.Of(plan, report) };
         return (prepared, report with { Diagnostics = [.. prepared.Diagnostics, .. report.Diagnostics] });
     }
 

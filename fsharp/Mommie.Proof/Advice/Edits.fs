@@ -26,6 +26,22 @@ let apply (text: string) (e: Edit) : string =
     let until = max from (offset text e.Span.EndLine e.Span.EndColumn)
     text.Substring(0, from) + e.Text + text.Substring until
 
+/// The text from the start of a span to its end, and the rest of its last line.
+let cut (text: string) (span: Span) : string * string =
+    let from = offset text span.StartLine span.StartColumn
+    let until = max from (offset text span.EndLine span.EndColumn)
+    text[from .. until - 1], text[until .. offset text (span.EndLine + 1) 1 - 1].TrimEnd()
+
+/// Whether one span lies within another of the same file.
+let contains (outer: Span) (inner: Span) : bool =
+    let after (l1, c1) (l2, c2) = l1 > l2 || (l1 = l2 && c1 >= c2)
+
+    after (inner.StartLine, inner.StartColumn) (outer.StartLine, outer.StartColumn)
+    && after (outer.EndLine, outer.EndColumn) (inner.EndLine, inner.EndColumn)
+
+/// The entries of all sections.
+let entries (tree: Deployment) : Entry list = tree.Sections |> List.collect _.Entries
+
 let private at (file: string) line column : Span =
     {
         File = file
@@ -79,11 +95,8 @@ let insert (file: string) (text: string) (tree: Deployment) (kind: SectionKind) 
         let column = text.Length - text.LastIndexOf '\n'
         at file lastLine column, (if text.EndsWith '\n' || text = "" then "" else "\n")
 
-    let entries =
-        tree.Sections |> List.tryFind (fun s -> s.Kind = kind) |> Option.map _.Entries
-
-    match entries, place with
-    | Some(first :: _), First ->
+    match tree.Sections |> List.tryFind (fun s -> s.Kind = kind), place with
+    | Some { Entries = first :: _ }, First ->
         let s = entrySpan first
 
         {
@@ -91,7 +104,7 @@ let insert (file: string) (text: string) (tree: Deployment) (kind: SectionKind) 
             Span = at file s.StartLine s.StartColumn
             Text = line + "\n"
         }
-    | Some(_ :: _ as all), Last ->
+    | Some { Entries = _ :: _ as all }, Last ->
         let s = entrySpan (List.last all)
 
         if s.EndLine >= lastLine then
@@ -108,7 +121,12 @@ let insert (file: string) (text: string) (tree: Deployment) (kind: SectionKind) 
                 Span = at file (s.EndLine + 1) 1
                 Text = line + "\n"
             }
-    | Some [], _
+    | Some empty, _ ->
+        {
+            Title = "write `" + line + "` under " + header
+            Span = at file empty.Span.EndLine empty.Span.EndColumn
+            Text = "\n" + line + "\n"
+        }
     | None, _ ->
         let span, before = atEnd ()
 

@@ -63,13 +63,25 @@ type private Trials(prover: Prover, program: Program, file: string, text: string
             tried[changed] <- result
             result
 
-let private contains (outer: Span) (inner: Span) =
-    let after (l1, c1) (l2, c2) = l1 > l2 || (l1 = l2 && c1 >= c2)
+/// The tokens whose security depends on the keys of the issuer and the receiver alone.
+type TokenKind =
+    | PairwiseMac
+    | Signature
 
-    after (inner.StartLine, inner.StartColumn) (outer.StartLine, outer.StartColumn)
-    && after (outer.EndLine, outer.EndColumn) (inner.EndLine, inner.EndColumn)
+/// None for channels, group keys, attestations and anything else.
+let tokenKind (mechanism: Mechanisms.Mechanism) : TokenKind option =
+    let isIssuers (key: Mechanisms.KeyDescription) =
+        key.Parameters = [ Mechanisms.Party.Issuer ]
+        && key.HeldBy = [ Mechanisms.Party.Issuer ]
 
-let private entries (tree: Deployment) = tree.Sections |> List.collect _.Entries
+    let isPairs (key: Mechanisms.KeyDescription) =
+        Set.ofList key.Parameters = set [ Mechanisms.Party.Issuer; Mechanisms.Party.Verifier ]
+        && Set.ofList key.HeldBy = Set.ofList key.Parameters
+
+    match mechanism.Evidence with
+    | Mechanisms.Token(made, check) when made = check && isPairs made -> Some PairwiseMac
+    | Mechanisms.Token(made, check) when isIssuers made && check.HeldBy = [ Mechanisms.Party.Anyone ] -> Some Signature
+    | _ -> None
 
 /// A code for each receiver, and a signature, as the file uses them already.
 type private Kinds = { Code: string; Signature: string }
@@ -83,28 +95,15 @@ let private kinds (program: Program) (file: string) (tree: Deployment) : Kinds =
             |> List.filter (fun u -> u.Mechanism.Covers.Count = List.length Mechanisms.allCovers)
         | None -> []
 
-    let isIssuers (key: Mechanisms.KeyDescription) =
-        key.Parameters = [ Mechanisms.Party.Issuer ]
-        && key.HeldBy = [ Mechanisms.Party.Issuer ]
-
-    let isPairs (key: Mechanisms.KeyDescription) =
-        Set.ofList key.Parameters = set [ Mechanisms.Party.Issuer; Mechanisms.Party.Verifier ]
-        && Set.ofList key.HeldBy = Set.ofList key.Parameters
-
-    let first isOfKind otherwise =
+    let first (kind: TokenKind) otherwise =
         uses
-        |> List.tryFind (fun u ->
-            match u.Mechanism.Evidence with
-            | Mechanisms.Token(made, check) -> isOfKind made check
-            | Mechanisms.OnChannel
-            | Mechanisms.Attested _
-            | Mechanisms.AttestedBySet _ -> false)
+        |> List.tryFind (fun u -> tokenKind u.Mechanism = Some kind)
         |> Option.map _.Text
         |> Option.defaultValue otherwise
 
     {
-        Code = first (fun made check -> made = check && isPairs made) "HMAC-SHA256"
-        Signature = first (fun made check -> isIssuers made && check.HeldBy = [ Mechanisms.Party.Anyone ]) "RSA"
+        Code = first PairwiseMac "HMAC-SHA256"
+        Signature = first Signature "RSA"
     }
 
 /// The changes that may close a refuted obligation, the cheapest first: nothing more to compute, then a code for each

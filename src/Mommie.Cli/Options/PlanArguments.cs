@@ -74,14 +74,16 @@ internal sealed class PlanArguments
     /// <summary>Adds the options to a verb.</summary>
     /// <param name="command">The verb.</param>
     /// <param name="withAddresses">Whether principals get addresses that others can be told.</param>
-    internal void AddTo(Command command, bool withAddresses = true)
+    /// <param name="withUnproved">Whether the user may go on without a proof.</param>
+    internal void AddTo(Command command, bool withAddresses = true, bool withUnproved = true)
     {
         command.Add(Deployment);
         command.Add(Members);
         command.Add(Timeouts);
         if (withAddresses)
             command.Add(Addresses);
-        command.Add(AllowUnproved);
+        if (withUnproved)
+            command.Add(AllowUnproved);
         command.Add(Mechanisms);
         command.Add(Solver);
     }

@@ -7,7 +7,7 @@ using Mommie.Runtime.Hosting;
 
 namespace Mommie.Cli.Options;
 
-/// <summary>The options that only <c>mommie run</c> has.</summary>
+/// <summary>The options of <c>mommie run</c>. <c>optimize</c> shares those that describe a workload.</summary>
 internal sealed class RunArguments
 {
     private readonly Option<long?> clients = Number("--clients", "Number of concurrent clients (default: 4)");
@@ -113,23 +113,47 @@ internal sealed class RunArguments
         });
     }
 
-    /// <summary>What a command line says.</summary>
-    internal RunOptions Read(ParseResult parse) =>
+    /// <summary>Adds the options that describe a workload.</summary>
+    /// <param name="command">The command.</param>
+    /// <param name="measure">The option without which nothing runs in real time.</param>
+    internal void AddWorkloadTo(Command command, Option<bool> measure)
+    {
+        seconds.Description = $"With {measure.Name}: the length of each run (default: 5)";
+        foreach (var option in new Option[] { clients, call, calls, application, seconds })
+            command.Add(option);
+        command.Validators.Add(result =>
+        {
+            if (
+                result.GetResult(seconds) is { Implicit: false }
+                && result.GetResult(measure) is not { Implicit: false }
+            )
+                result.AddError($"{seconds.Name} needs {measure.Name}");
+        });
+    }
+
+    /// <summary>What the options of <see cref="AddWorkloadTo"/> say.</summary>
+    internal RunOptions ReadWorkload(ParseResult parse) =>
         new()
         {
             Clients = (int?)parse.GetValue(clients),
             Call = parse.GetValue(call),
-            Requests = parse.GetValue(requests),
+            Calls = parse.GetValue(calls),
+            Application = parse.GetValue(application),
             Time = parse.GetValue(seconds) is { } time ? SecondsOf(time) : null,
+        };
+
+    /// <summary>What a command line says.</summary>
+    internal RunOptions Read(ParseResult parse) =>
+        ReadWorkload(parse) with
+        {
+            Requests = parse.GetValue(requests),
             Faults = faults.Read(parse),
             Links = faults.ReadLinks(parse),
             Traces = parse.GetValue(traces),
             Html = parse.GetValue(html),
             LogMode = parse.GetValue(logMode) ?? (faults.NeedsLog(parse) ? LogMode.Group : LogMode.None),
-            Calls = parse.GetValue(calls),
             Shell = parse.GetValue(shell),
             Compare = parse.GetRequiredValue(compare),
-            Application = parse.GetValue(application),
             IssuerBytes = Arguments.Bytes(parse.GetValue(room)),
             Log = parse.GetValue(log),
         };

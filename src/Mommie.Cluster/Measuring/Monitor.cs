@@ -22,7 +22,7 @@ internal sealed class Monitor(LocalCluster cluster) : IDisposable
         clock.Start();
         await LookAsync(withClients: true).WaitAsync(Patience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         foreach (var process in watched.Values)
-            process.Before = process.Counts;
+            (process.Before, process.CpuBefore) = (process.Counts, process.Cpu);
         watching = WatchAsync();
     }
 
@@ -43,7 +43,10 @@ internal sealed class Monitor(LocalCluster cluster) : IDisposable
             counts[principal] = counts.TryGetValue(principal, out var earlier) ? earlier.Plus(during) : during;
         }
 
-        return new([.. watched.Select(w => new ProcessMemory(w.Key.Principals, w.Value.Memory))], counts);
+        return new([.. watched.Select(w => new ProcessMemory(w.Key.Principals, w.Value.Memory))], counts)
+        {
+            CpuTime = TimeSpan.FromTicks(watched.Values.Sum(w => (w.Cpu - w.CpuBefore).Ticks)),
+        };
     }
 
     /// <inheritdoc/>
@@ -90,7 +93,8 @@ internal sealed class Monitor(LocalCluster cluster) : IDisposable
     private static async Task CountAsync(Child child, Watched process)
     {
         await process.Asked;
-        process.Counts = (await child.AskAsync(new CountOrder())).Counts ?? process.Counts;
+        var answer = await child.AskAsync(new CountOrder());
+        (process.Counts, process.Cpu) = (answer.Counts ?? process.Counts, answer.CpuTime ?? process.Cpu);
     }
 
     private sealed class Watched
@@ -101,6 +105,10 @@ internal sealed class Monitor(LocalCluster cluster) : IDisposable
 
         internal IReadOnlyDictionary<string, Counts> Counts { get; set; } = new Dictionary<string, Counts>();
 
+        internal TimeSpan CpuBefore { get; set; }
+
+        internal TimeSpan Cpu { get; set; }
+
         internal Task Asked { get; set; } = Task.CompletedTask;
 
         internal void Thin() => Memory = [.. Memory.Where((_, i) => i % 2 == 0)];
@@ -110,7 +118,11 @@ internal sealed class Monitor(LocalCluster cluster) : IDisposable
 /// <summary>What was seen of the processes during a load.</summary>
 /// <param name="Memory">How much memory each process took.</param>
 /// <param name="Counts">What each principal has counted.</param>
-internal sealed record Observations(IReadOnlyList<ProcessMemory> Memory, IReadOnlyDictionary<string, Counts> Counts);
+internal sealed record Observations(IReadOnlyList<ProcessMemory> Memory, IReadOnlyDictionary<string, Counts> Counts)
+{
+    /// <summary>The CPU time of all processes.</summary>
+    internal TimeSpan CpuTime { get; init; }
+}
 
 /// <summary>The memory of a process over time.</summary>
 /// <param name="Principals">Whose nodes run in it.</param>

@@ -115,6 +115,9 @@ internal sealed record Answer(long To) : Message
     /// <summary>What the nodes have counted, by principal.</summary>
     public IReadOnlyDictionary<string, Counts>? Counts { get; init; }
 
+    /// <summary>The CPU time that the process had used when it counted.</summary>
+    public TimeSpan? CpuTime { get; init; }
+
     /// <summary>What the process holds.</summary>
     public Footprint? Footprint { get; init; }
 }

@@ -46,7 +46,11 @@ internal sealed class Files(Stream standardInput)
 
     /// <summary>Writes a text that a user's file holds, in the encoding and with the line ends that it has.</summary>
     /// <returns>Whether anything changed.</returns>
-    internal bool Rewrite(string path, string text) => Write(path, FormOf(path).Bytes(text));
+    internal bool Rewrite(string path, string text) => WriteLike(path, path, text);
+
+    /// <summary>Writes a text derived from a user's file, in that file's encoding and with its line ends.</summary>
+    /// <returns>Whether anything changed.</returns>
+    internal bool WriteLike(string original, string path, string text) => Write(path, FormOf(original).Bytes(text));
 
     private bool Write(string path, byte[] bytes)
     {

@@ -1,5 +1,6 @@
 using Mommie.Api;
 using Mommie.Cluster;
+using Mommie.Cluster.Optimizing;
 using Mommie.Cluster.Simulating;
 using Mommie.Cluster.Status;
 using Mommie.Gate;
@@ -36,6 +37,9 @@ internal interface IRenderer
 
     /// <summary>What simulated runs have shown.</summary>
     void Simulation(SimulationReport report);
+
+    /// <summary>What <c>optimize</c> chose and wrote to a file.</summary>
+    void Optimization(OptimizationReport report, string file);
 
     /// <summary>Everything that <c>gate</c> found out.</summary>
     void Gate(GateReport report);

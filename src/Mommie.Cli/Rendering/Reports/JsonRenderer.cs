@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Mommie.Api;
 using Mommie.Cluster;
+using Mommie.Cluster.Optimizing;
 using Mommie.Cluster.Simulating;
 using Mommie.Cluster.Status;
 using Mommie.Gate;
@@ -181,6 +182,15 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         {
             json.WriteString("verdict", VerdictOf(report.Code));
             RunJson.Write(json, report);
+            WriteDiagnostics(json, report.Diagnostics);
+        });
+
+    /// <inheritdoc/>
+    public void Optimization(OptimizationReport report, string file) =>
+        Write(json =>
+        {
+            json.WriteString("verdict", VerdictOf(ExitCode.Ok));
+            OptimizationJson.Write(json, report, file);
             WriteDiagnostics(json, report.Diagnostics);
         });
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Mommie.Api;
 using Mommie.Cluster;
+using Mommie.Cluster.Optimizing;
 using Mommie.Cluster.Simulating;
 using Mommie.Cluster.Status;
 using Mommie.Gate;
@@ -33,6 +34,9 @@ internal sealed class SarifRenderer(TextWriter output) : IRenderer
 
     /// <inheritdoc/>
     public void Run(RunReport report) => Diagnostics(report.Diagnostics, report.Code);
+
+    /// <inheritdoc/>
+    public void Optimization(OptimizationReport report, string file) => Diagnostics(report.Diagnostics, ExitCode.Ok);
 
     /// <inheritdoc/>
     public void Simulation(SimulationReport report) => Diagnostics(report.Diagnostics, report.Code);

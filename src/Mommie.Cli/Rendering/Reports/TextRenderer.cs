@@ -1,5 +1,6 @@
 using Mommie.Api;
 using Mommie.Cluster;
+using Mommie.Cluster.Optimizing;
 using Mommie.Cluster.Simulating;
 using Mommie.Cluster.Status;
 using Mommie.Gate;
@@ -55,6 +56,14 @@ internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
         foreach (var line in RunText.Lines(report, style))
             output.WriteLine(line);
         Diagnostics(report.Diagnostics, report.Code);
+    }
+
+    /// <inheritdoc/>
+    public void Optimization(OptimizationReport report, string file)
+    {
+        Diagnostics(report.Diagnostics, ExitCode.Ok);
+        foreach (var line in OptimizationText.Lines(report, file, style))
+            output.WriteLine(line);
     }
 
     /// <inheritdoc/>

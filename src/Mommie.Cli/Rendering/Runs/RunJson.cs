@@ -37,6 +37,7 @@ internal static class RunJson
             json.WriteNull("statesEqual");
         JsonRenderer.Strings(json, "compared", report.Compared);
         JsonRenderer.Strings(json, "notes", report.Notes);
+        json.WriteString("advice", report.Advice);
         JsonRenderer.List(json, "faults", report.Faults, f => Write(json, f));
         JsonRenderer.List(json, "principals", report.Principals, p => Write(json, p));
         if (Cost.Of(report) is { } cost)

@@ -24,7 +24,14 @@ internal static class RunText
                     table.Add(Row(principal.Name, [principal]), 0, style.Strong);
         }
 
-        return [.. table.Lines(style), "", .. Summary(report), .. Cost.Of(report) is { } cost ? Lines(cost) : []];
+        return
+        [
+            .. table.Lines(style),
+            "",
+            .. Summary(report),
+            .. Cost.Of(report) is { } cost ? Lines(cost) : [],
+            .. report.Advice is { } advice ? [advice] : Array.Empty<string>(),
+        ];
     }
 
     /// <summary>What happened, what was compared and what was measured.</summary>
