@@ -68,7 +68,8 @@ internal sealed class Search(
     private Trial WithCheapestMac(Trial current)
     {
         var trial = Try([.. current.Picks.Select((pick, index) => Cheapest(choices[index], pick))]);
-        var saves = IsEligible(trial) && trial.Figures!.For(objective) < current.Figures!.For(objective) * (1 - LeastSaving);
+        var saves =
+            IsEligible(trial) && trial.Figures!.For(objective) < current.Figures!.For(objective) * (1 - LeastSaving);
         return saves ? trial : current;
 
         int Cheapest(OpenChoice choice, int pick) =>
@@ -76,7 +77,10 @@ internal sealed class Search(
                 ? choice
                     .Candidates.Index()
                     .Where(c => c.Item is { HasToken: true, IsSignature: false })
-                    .FirstOrDefault(c => !choice.Candidates.Any(other => Dominates(other, c.Item, choice)), (Index: pick, Item: null!))
+                    .FirstOrDefault(
+                        c => !choice.Candidates.Any(other => Dominates(other, c.Item, choice)),
+                        (Index: pick, Item: null!)
+                    )
                     .Index
                 : pick;
     }

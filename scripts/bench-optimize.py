@@ -1,0 +1,103 @@
+#!/usr/bin/env python3
+"""Compares what `mommie optimize` makes of `* -> * : ?` with the deployments in specs/ (docs/optimizing.md).
+
+Exits with 1 if a choice has less than 0.9 of the best committed deployment's throughput, if the one for Pbft with
+64 clients has less than twice that of `mixed`, or if a search takes more than two minutes.
+"""
+import argparse
+import json
+import os
+import re
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parent.parent
+TOLERANCE = 0.9
+LONGEST_SEARCH = 120
+# Each program's deployments without a trusted party, a group key or a channel. The first gives constants and timeouts.
+PROGRAMS = {
+    "Pbft": ("Pbft", ["mixed", "signatures", "relayed", "flooded", "matrix"]),
+    "PrimaryBackupRepaired": ("PrimaryBackup", ["audited", "batched", "referenced", "disseminated", "matrix"]),
+    "RegisterMasking": ("Register", ["hmac"]),
+    "PbftService": ("Services", ["pbft"]),
+}
+
+
+def mommie(*arguments: object) -> dict | None:
+    """The JSON report, or None if the command failed."""
+    command = [os.environ.get("MOMMIE", str(ROOT / "mommie")), *map(str, arguments), "--format", "json"]
+    result = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, text=True, check=False)
+    if result.returncode == 0:
+        return json.loads(result.stdout)
+    print(f"bench-optimize: `{' '.join(command)}` exited with {result.returncode}", file=sys.stderr)
+    return None
+
+
+def optimize(program: Path, template: Path, clients: int, directory: Path) -> tuple[Path, float]:
+    """The optimized file, and the seconds that the search took."""
+    fixed = re.sub(r"\[(Authentication|Non-repudiation|Dissemination|Batching)\][^[]*", "", template.read_text())
+    source, chosen = directory / "open.deploy", directory / "optimized.deploy"
+    source.write_text(fixed + "\n[Authentication]\n  * -> * : ?;\n")
+    start = time.monotonic()
+    report = mommie("optimize", program, "--deployment", source, "--clients", clients, "-o", chosen)
+    if report is None:
+        sys.exit(1)
+    for line in report["decisions"]:
+        print(f"  [{line['section']}] {line['subject']} : {line['value']}")
+    return chosen, time.monotonic() - start
+
+
+def run(program: Path, deployment: Path, clients: int, seconds: float) -> tuple[float, float]:
+    """Requests per second in the second half of a run, and CPU microseconds per request in all of it."""
+    report = mommie("run", program, "--deployment", deployment, "--clients", clients, "--seconds", seconds, "--room", "1G")
+    if report is None:
+        return 0, float("nan")
+    late = [i for i in report["timeline"] if seconds / 2 <= i["start"] < seconds]
+    cpu = 1e6 * sum(p["cpuSeconds"] for p in report["processes"]) / report["answered"]
+    return sum(i["answers"] for i in late) / (seconds / 2), cpu
+
+
+def compare(name: str, clients: int, options: argparse.Namespace) -> bool:
+    folder, committed = PROGRAMS[name]
+    specs = ROOT / "specs" / folder
+    program = specs / f"{name}.mommie"
+    rivals = [specs / f"{d}.deploy" for d in committed if not options.only or d in options.only or d == committed[0]]
+    print(f"{name}, {clients} client{'s' if clients > 1 else ''}", flush=True)
+    with tempfile.TemporaryDirectory() as directory:
+        chosen, search = optimize(program, rivals[0], clients, Path(directory))
+        runs = {deployment: [] for deployment in [chosen, *rivals]}
+        for _ in range(options.rounds):
+            for deployment, figures in runs.items():
+                figures.append(run(program, deployment, clients, options.seconds))
+    throughput = {d.stem: statistics.median(t for t, _ in figures) for d, figures in runs.items()}
+    for deployment, figures in runs.items():
+        cpu = statistics.median(c for _, c in figures)
+        print(f"  {deployment.stem:14}{throughput[deployment.stem]:9,.0f} requests/s{cpu:9,.0f} us of CPU per request")
+    own = throughput.pop("optimized")
+    best = max(throughput, key=throughput.get)
+    print(f"  {own / max(throughput[best], 1):.2f}x {best}, found in {search:.0f} s", flush=True)
+    doubles = (name, clients) != ("Pbft", 64) or own >= 2 * throughput["mixed"]
+    return own > 0 and own >= TOLERANCE * throughput[best] and doubles and search <= LONGEST_SEARCH
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("programs", nargs="*", metavar="PROGRAM", help=f"of {', '.join(PROGRAMS)} (default: the first three)")
+    parser.add_argument("--clients", type=int, nargs="+", default=[1, 64], help="the loads (default: %(default)s)")
+    parser.add_argument("--seconds", type=float, default=10, help="the length of a run (default: %(default)s)")
+    parser.add_argument("--rounds", type=int, default=3, help="interleaved runs of each deployment (default: %(default)s)")
+    parser.add_argument("--only", nargs="+", metavar="DEPLOYMENT", help="compare with these and each program's first")
+    options = parser.parse_args()
+    if unknown := [name for name in options.programs if name not in PROGRAMS]:
+        parser.error(f"unknown program {unknown[0]}")
+    names = options.programs or list(PROGRAMS)[:3]
+    results = [compare(name, clients, options) for name in names for clients in options.clients]
+    return 0 if all(results) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
