@@ -237,17 +237,26 @@ public sealed class ClientCore : NodeCore, IClient
     }
 
     /// <inheritdoc/>
-    protected override void Save() => Saved = ClientState.Of(this);
+    protected override void Save()
+    {
+        savedStamp = Stamp;
+        savedAsked = Asked;
+        savedAccepted = Accepted;
+    }
 
     /// <inheritdoc/>
     protected override void Undo()
     {
-        Stamp = Saved!.Stamp;
-        Asked = Saved!.Asked;
-        Accepted = Saved!.Accepted;
+        Stamp = savedStamp;
+        Asked = savedAsked;
+        Accepted = savedAccepted;
     }
 
-    private ClientState? Saved { get; set; }
+    private long savedStamp = default!;
+
+    private ValueSet<Request> savedAsked = default!;
+
+    private ValueSet<(Request, Result)> savedAccepted = default!;
 
     private void OnSubmitCalls(PendingCall call)
     {
@@ -300,7 +309,7 @@ internal sealed class ClientSubmitMatch(ClientCore node, PendingCall call)
             node.At(57); // Pbft.mommie:57
             node.Stamp = node.Stamp + 1L;
             node.At(58); // Pbft.mommie:58
-            node.Asked = node.Asked.Union(ValueSet.Of<Request>(new Request(node.Me, node.Stamp, op)));
+            node.Asked = node.Asked.Add(new Request(node.Me, node.Stamp, op));
             node.At(59); // Pbft.mommie:59
             node.RequestStatements.Publish(
                 node.Constants.R,
@@ -334,7 +343,7 @@ internal sealed class ClientAcceptMatch(ClientCore node, Group<Reply, ReplyPartM
                 return;
             }
 
-            if (!given1.Has(node.Constants.F + 1L, node.Constants.R, said => said.IsFor(node.Me)))
+            if (!given1.Has(node.Constants.F + 1L, node.Constants.R, true, ValueSet<Principal>.Empty))
             {
                 WaitFor(given1.NewIssuers);
                 return;
@@ -359,7 +368,7 @@ internal sealed class ClientAcceptMatch(ClientCore node, Group<Reply, ReplyPartM
         checked
         {
             node.At(67); // Pbft.mommie:67
-            node.Accepted = node.Accepted.Union(ValueSet.Of<(Request, Result)>((r.M, r.Res)));
+            node.Accepted = node.Accepted.Add((r.M, r.Res));
             node.At(68); // Pbft.mommie:68
             node.EmitDone(r.M.Op, r.Res);
         }

@@ -42,7 +42,7 @@ public sealed class PbftFormats : IPbftFormats
         Op = setting.FormatOf("Op", opaque.Op);
         Result = setting.FormatOf("Result", opaque.Result);
         AppState = setting.FormatOf("AppState", opaque.AppState);
-        Request = new RequestFormat(this);
+        Request = Formats.Interned(0, new RequestFormat(this));
         PrePrepare = new PrePrepareFormat(this);
         Prepare = new PrepareFormat(this);
         Commit = new CommitFormat(this);

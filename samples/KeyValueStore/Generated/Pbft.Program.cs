@@ -167,7 +167,7 @@ internal static class PbftFunctions
 {
     /// <summary>FUNCTION primary (Pbft.mommie:38).</summary>
     public static Principal Primary(this IPbftScope scope, long v) =>
-        scope.Constants.R.ToValueSeq()[Integers.Modulo(v, scope.Constants.R.Size)];
+        scope.Constants.R.MemberAt(Integers.Modulo(v, scope.Constants.R.Size));
 
     /// <summary>FUNCTION pick (Pbft.mommie:39).</summary>
     public static Option<Request> Pick(this IPbftScope scope, ValueSet<Cert> ps, long n) =>

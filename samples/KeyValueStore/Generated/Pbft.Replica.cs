@@ -100,7 +100,7 @@ internal static class ReplicaFunctions
                     ).KnownQuorum<Checkpoint, Checkpoint>(
                         said =>
                             said.IsVisibleTo(scope.Me)
-                                && said.Auditors.ContainsAll(ValueSet.Of<Principal>(scope.Me))
+                                && said.Auditors.ContainsAll(ValueSet.Singleton(scope.Me))
                                 && scope.Constants.R.Contains(said.Issuer)
                                 && said.Record.N == w.Stable
                                 && said.Record.D == w.D,
@@ -116,15 +116,15 @@ internal static class ReplicaFunctions
                                 -1,
                                 whole => whole,
                                 new PrePrepare(p.V, p.N, p.M)
-                            ).Known<PrePrepare>(
+                            ).IsKnown<PrePrepare>(
                                 said =>
                                     said.IsVisibleTo(scope.Me)
-                                        && said.Auditors.ContainsAll(ValueSet.Of<Principal>(scope.Me))
+                                        && said.Auditors.ContainsAll(ValueSet.Singleton(scope.Me))
                                         && said.Issuer == PbftFunctions.Primary(scope, p.V)
                                         && said.Record.V == p.V
                                         && said.Record.N == p.N
                                         && said.Record.M == p.M
-                            ).Any()
+                            )
                             && scope.Knowledge.With<Prepare, Prepare>(
                                 -1,
                                 whole => whole,
@@ -132,10 +132,8 @@ internal static class ReplicaFunctions
                             ).KnownQuorum<Prepare, Prepare>(
                                 said =>
                                     said.IsVisibleTo(scope.Me)
-                                        && said.Auditors.ContainsAll(ValueSet.Of<Principal>(scope.Me))
-                                        && scope.Constants.R.Minus(
-                                            ValueSet.Of<Principal>(PbftFunctions.Primary(scope, p.V))
-                                        ).Contains(
+                                        && said.Auditors.ContainsAll(ValueSet.Singleton(scope.Me))
+                                        && scope.Constants.R.Remove(PbftFunctions.Primary(scope, p.V)).Contains(
                                             said.Issuer
                                         )
                                         && said.Record.V == p.V
@@ -758,31 +756,61 @@ public sealed class ReplicaCore : NodeCore, IReplica
     }
 
     /// <inheritdoc/>
-    protected override void Save() => Saved = ReplicaState.Of(this);
+    protected override void Save()
+    {
+        savedView = View;
+        savedActive = Active;
+        savedNextSeq = NextSeq;
+        savedLastExec = LastExec;
+        savedStable = Stable;
+        savedStableState = StableState;
+        savedLast = Last;
+        savedAnswers = Answers;
+        savedAccepted = Accepted;
+        savedPrepared = Prepared;
+    }
 
     /// <inheritdoc/>
     protected override void Undo()
     {
-        View = Saved!.View;
-        Active = Saved!.Active;
-        NextSeq = Saved!.NextSeq;
-        LastExec = Saved!.LastExec;
-        Stable = Saved!.Stable;
-        StableState = Saved!.StableState;
-        Last = Saved!.Last;
-        Answers = Saved!.Answers;
-        Accepted = Saved!.Accepted;
-        Prepared = Saved!.Prepared;
+        View = savedView;
+        Active = savedActive;
+        NextSeq = savedNextSeq;
+        LastExec = savedLastExec;
+        Stable = savedStable;
+        StableState = savedStableState;
+        Last = savedLast;
+        Answers = savedAnswers;
+        Accepted = savedAccepted;
+        Prepared = savedPrepared;
     }
 
-    private ReplicaState? Saved { get; set; }
+    private long savedView = default!;
+
+    private bool savedActive = default!;
+
+    private long savedNextSeq = default!;
+
+    private long savedLastExec = default!;
+
+    private long savedStable = default!;
+
+    private Snapshot savedStableState = default!;
+
+    private ValueMap<Principal, long> savedLast = default!;
+
+    private ValueMap<Principal, Result> savedAnswers = default!;
+
+    private ValueMap<(long, long), Option<Request>> savedAccepted = default!;
+
+    private ValueSet<Cert> savedPrepared = default!;
 
     private void OnRequestStatements(Held<Request> said)
     {
         // Assign (Pbft.mommie:103)
         Consider(new ReplicaAssignMatch(this, said), said);
         // AcceptPrePrepare (Pbft.mommie:117)
-        foreach (Held<PrePrepare> given1 in PrePrepareStatementsByM[Option.Some<Request>(said.Record)])
+        foreach (Held<PrePrepare> given1 in PrePrepareStatementsByM.Find(Option.Some<Request>(said.Record)))
         {
             Consider(new ReplicaAcceptPrePrepareMatch(this, given1, said), given1, said);
         }
@@ -794,13 +822,13 @@ public sealed class ReplicaCore : NodeCore, IReplica
     private void OnPrePrepareStatements(Held<PrePrepare> said)
     {
         // AcceptPrePrepare (Pbft.mommie:117)
-        foreach (Held<Request> given2 in RequestStatementsByValue[said.Record.M])
+        foreach (Held<Request> given2 in RequestStatementsByValue.Find(said.Record.M))
         {
             Consider(new ReplicaAcceptPrePrepareMatch(this, said, given2), said, given2);
         }
 
         // Prepared (Pbft.mommie:127)
-        foreach (Group<Prepare, Prepare> given2 in PrepareByRecordByNMV[(said.Record.N, said.Record.M, said.Record.V)])
+        foreach (Group<Prepare, Prepare> given2 in PrepareByRecordByNMV.Find((said.Record.N, said.Record.M, said.Record.V)))
         {
             Consider(new ReplicaPreparedMatch(this, said, given2), said, given2);
         }
@@ -809,7 +837,7 @@ public sealed class ReplicaCore : NodeCore, IReplica
     private void OnPrepareByRecord(Group<Prepare, Prepare> agreed)
     {
         // Prepared (Pbft.mommie:127)
-        foreach (Held<PrePrepare> given1 in PrePrepareStatementsByNMV[(agreed.Part.N, agreed.Part.M, agreed.Part.V)])
+        foreach (Held<PrePrepare> given1 in PrePrepareStatementsByNMV.Find((agreed.Part.N, agreed.Part.M, agreed.Part.V)))
         {
             Consider(new ReplicaPreparedMatch(this, given1, agreed), given1, agreed);
         }
@@ -834,7 +862,7 @@ public sealed class ReplicaCore : NodeCore, IReplica
         // AnnounceNewView (Pbft.mommie:192)
         Consider(new ReplicaAnnounceNewViewMatch(this, agreed), agreed);
         // EnterNewView (Pbft.mommie:214)
-        foreach (Held<NewView> given2 in NewViewStatementsByV[agreed.Part.V])
+        foreach (Held<NewView> given2 in NewViewStatementsByV.Find(agreed.Part.V))
         {
             Consider(new ReplicaEnterNewViewMatch(this, agreed, given2), agreed, given2);
         }
@@ -849,7 +877,7 @@ public sealed class ReplicaCore : NodeCore, IReplica
     private void OnNewViewStatements(Held<NewView> said)
     {
         // EnterNewView (Pbft.mommie:214)
-        foreach (Group<ViewChange, ViewChangePartV> given1 in ViewChangeByVByV[said.Record.V])
+        foreach (Group<ViewChange, ViewChangePartV> given1 in ViewChangeByVByV.Find(said.Record.V))
         {
             Consider(new ReplicaEnterNewViewMatch(this, given1, said), given1, said);
         }
@@ -941,7 +969,7 @@ internal sealed class ReplicaAssignMatch(ReplicaCore node, Held<Request> given1)
                 return;
             }
 
-            if (node.Accepted.Domain.Any(k => k.Item1 == v && node.Accepted[k] == Option.Some<Request>(req)))
+            if (node.Accepted.AnyEntry((k, kValue) => k.Item1 == v && kValue == Option.Some<Request>(req)))
             {
                 WaitFor(node.ViewChanges, node.AcceptedChanges);
                 return;
@@ -1053,7 +1081,7 @@ internal sealed class ReplicaAcceptPrePrepareMatch(ReplicaCore node, Held<PrePre
                 return;
             }
 
-            if (!given2.Said.Auditors.ContainsAll(ValueSet.Of<Principal>(node.Me)))
+            if (!given2.Said.Auditors.ContainsAll(ValueSet.Singleton(node.Me)))
             {
                 return;
             }
@@ -1193,8 +1221,9 @@ internal sealed class ReplicaPreparedMatch(ReplicaCore node, Held<PrePrepare> gi
 
             if (!given2.Has(
                 2L * node.Constants.F,
-                node.Constants.R.Minus(ValueSet.Of<Principal>(PbftFunctions.Primary(node, node.View))),
-                said => said.IsFor(node.Me) && said.Auditors.ContainsAll(node.Constants.R)
+                node.Constants.R.Remove(PbftFunctions.Primary(node, node.View)),
+                true,
+                node.Constants.R
             ))
             {
                 WaitFor(node.ViewChanges, given2.NewIssuers);
@@ -1238,7 +1267,7 @@ internal sealed class ReplicaPreparedMatch(ReplicaCore node, Held<PrePrepare> gi
         checked
         {
             node.At(132); // Pbft.mommie:132
-            node.Prepared = node.Prepared.Union(ValueSet.Of<Cert>(new Cert(node.View, pp.N, pp.M)));
+            node.Prepared = node.Prepared.Add(new Cert(node.View, pp.N, pp.M));
             node.At(133); // Pbft.mommie:133
             node.CommitStatements.Publish(
                 node.Constants.R,
@@ -1279,11 +1308,7 @@ internal sealed class ReplicaExecuteMatch(ReplicaCore node, Group<Commit, Commit
                 return;
             }
 
-            if (!given1.Has(
-                2L * node.Constants.F + 1L,
-                node.Constants.R,
-                said => said.IsFor(node.Me) && said.Auditors.ContainsAll(node.Constants.R)
-            ))
+            if (!given1.Has(2L * node.Constants.F + 1L, node.Constants.R, true, node.Constants.R))
             {
                 WaitFor(given1.NewIssuers);
                 return;
@@ -1322,7 +1347,7 @@ internal sealed class ReplicaExecuteMatch(ReplicaCore node, Group<Commit, Commit
                 node.Answers = node.Answers.Set(req.Client, res);
                 node.At(148); // Pbft.mommie:148
                 node.ReplyStatements.Publish(
-                    ValueSet.Of<Principal>(req.Client),
+                    ValueSet.Singleton(req.Client),
                     Auditors.NoOne,
                     new Reply(k.V, req, res),
                     []
@@ -1374,11 +1399,7 @@ internal sealed class ReplicaStabiliseMatch(ReplicaCore node, Group<Checkpoint, 
                 return;
             }
 
-            if (!given1.Has(
-                2L * node.Constants.F + 1L,
-                node.Constants.R,
-                said => said.IsFor(node.Me) && said.Auditors.ContainsAll(node.Constants.R)
-            ))
+            if (!given1.Has(2L * node.Constants.F + 1L, node.Constants.R, true, node.Constants.R))
             {
                 WaitFor(given1.NewIssuers);
                 return;
@@ -1418,14 +1439,14 @@ internal sealed class ReplicaStabiliseMatch(ReplicaCore node, Group<Checkpoint, 
             }
 
             node.At(164); // Pbft.mommie:164
-            node.LastExec = Integers.Max(ValueSet.Of<long>(node.LastExec, k.N));
+            node.LastExec = Integers.Max(node.LastExec, k.N);
             node.At(165); // Pbft.mommie:165
             node.Prepared = (from p in node.Prepared where p.N > k.N select p).ToValueSet();
             node.At(166); // Pbft.mommie:166
             node.Accepted =
                 (from x in node.Accepted.Domain where x.Item2 > k.N select (x, node.Accepted[x])).ToValueMap();
             node.At(167); // Pbft.mommie:167
-            node.NextSeq = Integers.Max(ValueSet.Of<long>(node.NextSeq, k.N + 1L));
+            node.NextSeq = Integers.Max(node.NextSeq, k.N + 1L);
             node.At(168); // Pbft.mommie:168
             node.PrePrepareStatements.Retire(
                 0,
@@ -1591,9 +1612,7 @@ internal sealed class ReplicaRequestTimeoutMatch(ReplicaCore node, Held<Request>
                             said =>
                                 said.IsVisibleTo(node.Me)
                                     && said.Auditors.ContainsAll(node.Constants.R)
-                                    && node.Constants.R.Minus(
-                                        ValueSet.Of<Principal>(PbftFunctions.Primary(node, p.V))
-                                    ).Contains(
+                                    && node.Constants.R.Remove(PbftFunctions.Primary(node, p.V)).Contains(
                                         said.Issuer
                                     )
                                     && said.Record.V == p.V
@@ -1646,11 +1665,7 @@ internal sealed class ReplicaNewViewTimeoutMatch(ReplicaCore node, Group<ViewCha
                 return;
             }
 
-            if (!given1.Has(
-                2L * node.Constants.F + 1L,
-                node.Constants.R,
-                said => said.IsFor(node.Me) && said.Auditors.ContainsAll(node.Constants.R)
-            ))
+            if (!given1.Has(2L * node.Constants.F + 1L, node.Constants.R, true, node.Constants.R))
             {
                 WaitFor(given1.NewIssuers);
                 return;
@@ -1721,9 +1736,7 @@ internal sealed class ReplicaNewViewTimeoutMatch(ReplicaCore node, Group<ViewCha
                             said =>
                                 said.IsVisibleTo(node.Me)
                                     && said.Auditors.ContainsAll(node.Constants.R)
-                                    && node.Constants.R.Minus(
-                                        ValueSet.Of<Principal>(PbftFunctions.Primary(node, p.V))
-                                    ).Contains(
+                                    && node.Constants.R.Remove(PbftFunctions.Primary(node, p.V)).Contains(
                                         said.Issuer
                                     )
                                     && said.Record.V == p.V
@@ -1815,12 +1828,7 @@ internal sealed class ReplicaJoinViewChangeMatch(ReplicaCore node, Group<ViewCha
         {
             node.At(190); // Pbft.mommie:190
             long to =
-                Integers.Max(
-                    ValueSet.Of<long>(
-                        node.View + 1L,
-                        Integers.Min((from i in vs.Domain select vs[i]).ToValueSet())
-                    )
-                );
+                Integers.Max(node.View + 1L, Integers.Min((from i in vs.Domain select vs[i]).ToValueSet()));
             node.At(95); // Pbft.mommie:95
             node.View = to;
             node.At(96); // Pbft.mommie:96
@@ -1864,9 +1872,7 @@ internal sealed class ReplicaJoinViewChangeMatch(ReplicaCore node, Group<ViewCha
                             said =>
                                 said.IsVisibleTo(node.Me)
                                     && said.Auditors.ContainsAll(node.Constants.R)
-                                    && node.Constants.R.Minus(
-                                        ValueSet.Of<Principal>(PbftFunctions.Primary(node, p.V))
-                                    ).Contains(
+                                    && node.Constants.R.Remove(PbftFunctions.Primary(node, p.V)).Contains(
                                         said.Issuer
                                     )
                                     && said.Record.V == p.V
@@ -2080,7 +2086,7 @@ internal sealed class ReplicaEnterNewViewMatch(ReplicaCore node, Group<ViewChang
                 node.Constants.R,
                 said =>
                     said.IsVisibleTo(node.Me)
-                        && said.Auditors.ContainsAll(ValueSet.Of<Principal>(node.Me))
+                        && said.Auditors.ContainsAll(ValueSet.Singleton(node.Me))
                         && (PbftFunctions.Primary(node, said.Record.V) != node.Me
                             && (said.Record.V > node.View || (said.Record.V == node.View && !node.Active))
                             && ReplicaFunctions.Valid(node, said.Record))
@@ -2127,7 +2133,7 @@ internal sealed class ReplicaEnterNewViewMatch(ReplicaCore node, Group<ViewChang
                 node.Constants.R,
                 said =>
                     said.IsVisibleTo(node.Me)
-                        && said.Auditors.ContainsAll(ValueSet.Of<Principal>(node.Me))
+                        && said.Auditors.ContainsAll(ValueSet.Singleton(node.Me))
                         && (PbftFunctions.Primary(node, said.Record.V) != node.Me
                             && (said.Record.V > node.View || (said.Record.V == node.View && !node.Active))
                             && ReplicaFunctions.Valid(node, said.Record)),

@@ -52,6 +52,36 @@ public sealed record Request(Principal Client, long Stamp, Op Op) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Request(Request original)
+    {
+        Client = original.Client;
+        Stamp = original.Stamp;
+        Op = original.Op;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Request? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null && Client == other.Client && Stamp == other.Stamp && Op == other.Op);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    Client.GetHashCode(),
+                    global::Mommie.Runtime.Integers.Hash(Stamp),
+                    Op?.GetHashCode() ?? 0
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD PrePrepare (Pbft.mommie:25).</summary>
@@ -65,6 +95,35 @@ public sealed record PrePrepare(long V, long N, Option<Request> M) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private PrePrepare(PrePrepare original)
+    {
+        V = original.V;
+        N = original.N;
+        M = original.M;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(PrePrepare? other) =>
+        ReferenceEquals(this, other) || (other is not null && V == other.V && N == other.N && M == other.M);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(V),
+                    global::Mommie.Runtime.Integers.Hash(N),
+                    M.GetHashCode()
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD Prepare (Pbft.mommie:26).</summary>
@@ -78,6 +137,35 @@ public sealed record Prepare(long V, long N, Option<Request> M) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Prepare(Prepare original)
+    {
+        V = original.V;
+        N = original.N;
+        M = original.M;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Prepare? other) =>
+        ReferenceEquals(this, other) || (other is not null && V == other.V && N == other.N && M == other.M);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(V),
+                    global::Mommie.Runtime.Integers.Hash(N),
+                    M.GetHashCode()
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD Commit (Pbft.mommie:27).</summary>
@@ -91,6 +179,35 @@ public sealed record Commit(long V, long N, Option<Request> M) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Commit(Commit original)
+    {
+        V = original.V;
+        N = original.N;
+        M = original.M;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Commit? other) =>
+        ReferenceEquals(this, other) || (other is not null && V == other.V && N == other.N && M == other.M);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(V),
+                    global::Mommie.Runtime.Integers.Hash(N),
+                    M.GetHashCode()
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD Reply (Pbft.mommie:28).</summary>
@@ -104,6 +221,36 @@ public sealed record Reply(long V, Request M, Result Res) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Reply(Reply original)
+    {
+        V = original.V;
+        M = original.M;
+        Res = original.Res;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Reply? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null && V == other.V && M == other.M && Res == other.Res);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(V),
+                    M?.GetHashCode() ?? 0,
+                    Res?.GetHashCode() ?? 0
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD Snapshot (Pbft.mommie:29).</summary>
@@ -117,6 +264,36 @@ public sealed record Snapshot(AppState App, ValueMap<Principal, long> Last, Valu
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Snapshot(Snapshot original)
+    {
+        App = original.App;
+        Last = original.Last;
+        Answers = original.Answers;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Snapshot? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null && App == other.App && Last == other.Last && Answers == other.Answers);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    App?.GetHashCode() ?? 0,
+                    Last?.GetHashCode() ?? 0,
+                    Answers?.GetHashCode() ?? 0
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD Checkpoint (Pbft.mommie:30).</summary>
@@ -130,6 +307,33 @@ public sealed record Checkpoint(long N, Snapshot D) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Checkpoint(Checkpoint original)
+    {
+        N = original.N;
+        D = original.D;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Checkpoint? other) =>
+        ReferenceEquals(this, other) || (other is not null && N == other.N && D == other.D);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(N),
+                    D?.GetHashCode() ?? 0
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD Cert (Pbft.mommie:31).</summary>
@@ -143,6 +347,35 @@ public sealed record Cert(long V, long N, Option<Request> M) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Cert(Cert original)
+    {
+        V = original.V;
+        N = original.N;
+        M = original.M;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Cert? other) =>
+        ReferenceEquals(this, other) || (other is not null && V == other.V && N == other.N && M == other.M);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(V),
+                    global::Mommie.Runtime.Integers.Hash(N),
+                    M.GetHashCode()
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD ViewChange (Pbft.mommie:32).</summary>
@@ -156,6 +389,42 @@ public sealed record ViewChange(long V, long Stable, Snapshot D, ValueSet<Cert> 
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private ViewChange(ViewChange original)
+    {
+        V = original.V;
+        Stable = original.Stable;
+        D = original.D;
+        Prepared = original.Prepared;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(ViewChange? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null
+                && V == other.V
+                && Stable == other.Stable
+                && D == other.D
+                && Prepared == other.Prepared);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(V),
+                    global::Mommie.Runtime.Integers.Hash(Stable),
+                    D?.GetHashCode() ?? 0,
+                    Prepared?.GetHashCode() ?? 0
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD NewView (Pbft.mommie:33).</summary>
@@ -169,6 +438,36 @@ public sealed record NewView(long V, long Stable, ValueMap<long, Option<Request>
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private NewView(NewView original)
+    {
+        V = original.V;
+        Stable = original.Stable;
+        Chosen = original.Chosen;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(NewView? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null && V == other.V && Stable == other.Stable && Chosen == other.Chosen);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(V),
+                    global::Mommie.Runtime.Integers.Hash(Stable),
+                    Chosen?.GetHashCode() ?? 0
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>The univalent part of RECORD Reply: what the issuers of a quorum agree on where other fields are each issuer's own.</summary>
@@ -182,6 +481,29 @@ public sealed record ReplyPartMRes(Request M, Result Res) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private ReplyPartMRes(ReplyPartMRes original)
+    {
+        M = original.M;
+        Res = original.Res;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(ReplyPartMRes? other) =>
+        ReferenceEquals(this, other) || (other is not null && M == other.M && Res == other.Res);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash = global::System.HashCode.Combine(M?.GetHashCode() ?? 0, Res?.GetHashCode() ?? 0);
+        }
+
+        return hash;
+    }
 
     /// <summary>The part of a whole record.</summary>
     public static ReplyPartMRes Of(Reply record)
@@ -222,6 +544,28 @@ public sealed record ViewChangePartV(long V) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private ViewChangePartV(ViewChangePartV original)
+    {
+        V = original.V;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(ViewChangePartV? other) =>
+        ReferenceEquals(this, other) || (other is not null && V == other.V);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash = global::System.HashCode.Combine(global::Mommie.Runtime.Integers.Hash(V));
+        }
+
+        return hash;
+    }
 
     /// <summary>The part of a whole record.</summary>
     public static ViewChangePartV Of(ViewChange record)

@@ -206,16 +206,22 @@ internal sealed class ClientCore : NodeCore, IClient
     }
 
     /// <inheritdoc/>
-    protected override void Save() => Saved = ClientState.Of(this);
+    protected override void Save()
+    {
+        savedAnswered = Answered;
+        savedOpen = Open;
+    }
 
     /// <inheritdoc/>
     protected override void Undo()
     {
-        Answered = Saved!.Answered;
-        Open = Saved!.Open;
+        Answered = savedAnswered;
+        Open = savedOpen;
     }
 
-    private ClientState? Saved { get; set; }
+    private long savedAnswered = default!;
+
+    private Option<Op> savedOpen = default!;
 
     private void OnSubmitCalls(PendingCall call)
     {
@@ -311,7 +317,7 @@ internal sealed class ClientAcceptMatch(ClientCore node, Group<Reply, Reply> giv
                 return;
             }
 
-            if (!given1.Has(node.Constants.F + 1L, node.Constants.R, said => said.IsFor(node.Me)))
+            if (!given1.Has(node.Constants.F + 1L, node.Constants.R, true, ValueSet<Principal>.Empty))
             {
                 WaitFor(given1.NewIssuers);
                 return;

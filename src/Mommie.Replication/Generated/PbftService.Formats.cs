@@ -42,7 +42,7 @@ internal sealed class PbftServiceFormats : IPbftServiceFormats
         Op = setting.FormatOf("Op", opaque.Op);
         Result = setting.FormatOf("Result", opaque.Result);
         AppState = setting.FormatOf("AppState", opaque.AppState);
-        Request = new RequestFormat(this);
+        Request = Formats.Interned(0, new RequestFormat(this));
         Reply = new ReplyFormat(this);
         Forward = new ForwardFormat(this);
         Prepare = new PrepareFormat(this);

@@ -182,11 +182,11 @@ internal static class PbftServiceFunctions
 {
     /// <summary>FUNCTION primary (PbftService.mommie:62).</summary>
     public static Principal Primary(this IPbftServiceScope scope, long v) =>
-        scope.Constants.R.ToValueSeq()[Integers.Modulo(v, scope.Constants.R.Size)];
+        scope.Constants.R.MemberAt(Integers.Modulo(v, scope.Constants.R.Size));
 
     /// <summary>FUNCTION requests (PbftService.mommie:63).</summary>
     public static ValueSet<Request> Requests(this IPbftServiceScope scope, ValueSeq<Request> batch) =>
-        (from i in batch.Domain select batch[i]).ToValueSet();
+        (from i in batch.Indices select batch[i]).ToValueSet();
 
     /// <summary>
     /// For each slot after `low`, the highest view in any report.

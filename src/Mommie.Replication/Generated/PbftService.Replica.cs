@@ -229,13 +229,13 @@ internal static class ReplicaFunctions
             && PbftServiceFunctions.Requests(scope, batch).All(
                 q =>
                     q.Stamp <= scope.Last[q.Client]
-                        || scope.Knowledge.With<Request, Request>(-1, whole => whole, q).Known<Request>(
+                        || scope.Knowledge.With<Request, Request>(-1, whole => whole, q).IsKnown<Request>(
                             said =>
                                 said.IsVisibleTo(scope.Me)
-                                    && said.Auditors.ContainsAll(ValueSet.Of<Principal>(scope.Me))
+                                    && said.Auditors.ContainsAll(ValueSet.Singleton(scope.Me))
                                     && said.Issuer == q.Client
                                     && said.Record == q
-                        ).Any()
+                        )
             );
 
     /// <summary>
@@ -1281,32 +1281,86 @@ internal sealed class ReplicaCore : NodeCore, IReplica
     }
 
     /// <inheritdoc/>
-    protected override void Save() => Saved = ReplicaState.Of(this);
+    protected override void Save()
+    {
+        savedView = View;
+        savedActive = Active;
+        savedLocked = Locked;
+        savedVoted = Voted;
+        savedVotes = Votes;
+        savedPrepared = Prepared;
+        savedSuspected = Suspected;
+        savedBackoff = Backoff;
+        savedQueue = Queue_;
+        savedQueued = Queued;
+        savedForwarded = Forwarded;
+        savedApplied = Applied;
+        savedLast = Last;
+        savedAnswers = Answers;
+        savedUnsaved = Unsaved;
+        savedStable = Stable;
+        savedFloor = Floor;
+        savedHorizon = Horizon;
+    }
 
     /// <inheritdoc/>
     protected override void Undo()
     {
-        View = Saved!.View;
-        Active = Saved!.Active;
-        Locked = Saved!.Locked;
-        Voted = Saved!.Voted;
-        Votes = Saved!.Votes;
-        Prepared = Saved!.Prepared;
-        Suspected = Saved!.Suspected;
-        Backoff = Saved!.Backoff;
-        Queue_ = Saved!.Queue_;
-        Queued = Saved!.Queued;
-        Forwarded = Saved!.Forwarded;
-        Applied = Saved!.Applied;
-        Last = Saved!.Last;
-        Answers = Saved!.Answers;
-        Unsaved = Saved!.Unsaved;
-        Stable = Saved!.Stable;
-        Floor = Saved!.Floor;
-        Horizon = Saved!.Horizon;
+        View = savedView;
+        Active = savedActive;
+        Locked = savedLocked;
+        Voted = savedVoted;
+        Votes = savedVotes;
+        Prepared = savedPrepared;
+        Suspected = savedSuspected;
+        Backoff = savedBackoff;
+        Queue_ = savedQueue;
+        Queued = savedQueued;
+        Forwarded = savedForwarded;
+        Applied = savedApplied;
+        Last = savedLast;
+        Answers = savedAnswers;
+        Unsaved = savedUnsaved;
+        Stable = savedStable;
+        Floor = savedFloor;
+        Horizon = savedHorizon;
     }
 
-    private ReplicaState? Saved { get; set; }
+    private long savedView = default!;
+
+    private bool savedActive = default!;
+
+    private ValueMap<long, long> savedLocked = default!;
+
+    private long savedVoted = default!;
+
+    private long savedVotes = default!;
+
+    private ValueMap<long, Prepare> savedPrepared = default!;
+
+    private long savedSuspected = default!;
+
+    private long savedBackoff = default!;
+
+    private ValueSeq<Request> savedQueue = default!;
+
+    private ValueMap<Principal, long> savedQueued = default!;
+
+    private ValueMap<Principal, long> savedForwarded = default!;
+
+    private long savedApplied = default!;
+
+    private ValueMap<Principal, long> savedLast = default!;
+
+    private ValueMap<Principal, Result> savedAnswers = default!;
+
+    private long savedUnsaved = default!;
+
+    private long savedStable = default!;
+
+    private long savedFloor = default!;
+
+    private long savedHorizon = default!;
 
     private void OnRequestStatements(Held<Request> said)
     {
@@ -1367,7 +1421,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         // AnnounceNewView (PbftService.mommie:389)
         Consider(new ReplicaAnnounceNewViewMatch(this, agreed), agreed);
         // EnterNewView (PbftService.mommie:405)
-        foreach (Held<NewView> given1 in NewViewStatementsByV[agreed.Part.V])
+        foreach (Held<NewView> given1 in NewViewStatementsByV.Find(agreed.Part.V))
         {
             Consider(new ReplicaEnterNewViewMatch(this, given1, agreed), given1, agreed);
         }
@@ -1376,7 +1430,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
     private void OnNewViewStatements(Held<NewView> said)
     {
         // EnterNewView (PbftService.mommie:405)
-        foreach (Group<ViewChange, ViewChangePartV> given2 in ViewChangeByVByV[said.Record.V])
+        foreach (Group<ViewChange, ViewChangePartV> given2 in ViewChangeByVByV.Find(said.Record.V))
         {
             Consider(new ReplicaEnterNewViewMatch(this, said, given2), said, given2);
         }
@@ -1791,11 +1845,7 @@ internal sealed class ReplicaSecondMatch(ReplicaCore node, Group<Prepare, Prepar
                 return;
             }
 
-            if (!given1.Has(
-                node.Constants.F + 1L,
-                node.Constants.R,
-                said => said.IsFor(node.Me) && said.Auditors.ContainsAll(node.Constants.R)
-            ))
+            if (!given1.Has(node.Constants.F + 1L, node.Constants.R, true, node.Constants.R))
             {
                 WaitFor(given1.NewIssuers);
                 return;
@@ -1896,11 +1946,7 @@ internal sealed class ReplicaPreparedMatch(ReplicaCore node, Group<Prepare, Prep
                 return;
             }
 
-            if (!given1.Has(
-                2L * node.Constants.F + 1L,
-                node.Constants.R,
-                said => said.IsFor(node.Me) && said.Auditors.ContainsAll(node.Constants.R)
-            ))
+            if (!given1.Has(2L * node.Constants.F + 1L, node.Constants.R, true, node.Constants.R))
             {
                 WaitFor(given1.NewIssuers);
                 return;
@@ -1968,7 +2014,7 @@ internal sealed class ReplicaExecuteMatch(ReplicaCore node, Group<Commit, Commit
                 return;
             }
 
-            if (!given1.Has(2L * node.Constants.F + 1L, node.Constants.R, said => said.IsFor(node.Me)))
+            if (!given1.Has(2L * node.Constants.F + 1L, node.Constants.R, true, ValueSet<Principal>.Empty))
             {
                 WaitFor(given1.NewIssuers);
                 return;
@@ -2022,7 +2068,7 @@ internal sealed class ReplicaExecuteMatch(ReplicaCore node, Group<Commit, Commit
                     node.Answers = node.Answers.Set(q.Client, res);
                     node.At(268); // PbftService.mommie:268
                     node.ReplyStatements.Publish(
-                        ValueSet.Of<Principal>(q.Client),
+                        ValueSet.Singleton(q.Client),
                         Auditors.NoOne,
                         new Reply(q.Client, q.Stamp, res),
                         []
@@ -2105,7 +2151,7 @@ internal sealed class ReplicaStabiliseMatch(ReplicaCore node, Group<Checkpoint, 
                 return;
             }
 
-            if (!given1.Has(2L * node.Constants.F + 1L, node.Constants.R, said => said.IsFor(node.Me)))
+            if (!given1.Has(2L * node.Constants.F + 1L, node.Constants.R, true, ValueSet<Principal>.Empty))
             {
                 WaitFor(given1.NewIssuers);
                 return;
@@ -2144,7 +2190,7 @@ internal sealed class ReplicaStabiliseMatch(ReplicaCore node, Group<Checkpoint, 
             node.At(285); // PbftService.mommie:285
             node.Stable = k.N;
             node.At(286); // PbftService.mommie:286
-            node.Voted = Integers.Max(ValueSet.Of<long>(node.Voted, k.N));
+            node.Voted = Integers.Max(node.Voted, k.N);
             node.At(287); // PbftService.mommie:287
             node.Prepared =
                 (from n in node.Prepared.Domain where n > k.N select (n, node.Prepared[n])).ToValueMap();
@@ -2153,9 +2199,9 @@ internal sealed class ReplicaStabiliseMatch(ReplicaCore node, Group<Checkpoint, 
             node.At(289); // PbftService.mommie:289
             long n_2 = k.N;
             node.At(179); // PbftService.mommie:179
-            node.Floor = Integers.Max(ValueSet.Of<long>(node.Floor, n_2));
+            node.Floor = Integers.Max(node.Floor, n_2);
             node.At(180); // PbftService.mommie:180
-            node.Horizon = Integers.Max(ValueSet.Of<long>(node.Horizon, n_2));
+            node.Horizon = Integers.Max(node.Horizon, n_2);
             node.At(181); // PbftService.mommie:181
             node.PrepareStatements.Retire(3, said => said.Record.N <= n_2, true);
             node.At(182); // PbftService.mommie:182
@@ -2194,7 +2240,7 @@ internal sealed class ReplicaTransferMatch(ReplicaCore node, Group<Checkpoint, C
                 return;
             }
 
-            if (!given1.Has(node.Constants.F + 1L, node.Constants.R, said => said.IsFor(node.Me)))
+            if (!given1.Has(node.Constants.F + 1L, node.Constants.R, true, ValueSet<Principal>.Empty))
             {
                 WaitFor(given1.NewIssuers);
                 return;
@@ -2239,7 +2285,7 @@ internal sealed class ReplicaTransferMatch(ReplicaCore node, Group<Checkpoint, C
                     {
                         node.At(300); // PbftService.mommie:300
                         node.ReplyStatements.Publish(
-                            ValueSet.Of<Principal>(c),
+                            ValueSet.Singleton(c),
                             Auditors.NoOne,
                             new Reply(c, k.Last[c], k.Answers[c]),
                             []
@@ -2252,7 +2298,7 @@ internal sealed class ReplicaTransferMatch(ReplicaCore node, Group<Checkpoint, C
                 node.At(303); // PbftService.mommie:303
                 node.Last =
                     (from c in node.Constants.C
-                        select (c, Integers.Max(ValueSet.Of<long>(node.Last[c], k.Last.GetValueOrDefault(c, 0L))))).ToValueMap();
+                        select (c, Integers.Max(node.Last[c], k.Last.GetValueOrDefault(c, 0L)))).ToValueMap();
                 node.At(304); // PbftService.mommie:304
                 node.Answers = k.Answers;
                 node.At(305); // PbftService.mommie:305
@@ -2356,9 +2402,7 @@ internal sealed class ReplicaNoticeLagMatch(ReplicaCore node, Group<Stable, Stab
         {
             node.At(315); // PbftService.mommie:315
             node.Horizon =
-                Integers.Max(
-                    ValueSet.Of<long>(h + 1L, Integers.Min((from i in ns.Domain select ns[i]).ToValueSet()))
-                );
+                Integers.Max(h + 1L, Integers.Min((from i in ns.Domain select ns[i]).ToValueSet()));
         }
     }
 }
@@ -2417,11 +2461,11 @@ internal sealed class ReplicaDropBacklogMatch(ReplicaCore node)
         checked
         {
             node.At(322); // PbftService.mommie:322
-            long n_2 = Integers.Max(ValueSet.Of<long>(n + 1L, node.Horizon));
+            long n_2 = Integers.Max(n + 1L, node.Horizon);
             node.At(179); // PbftService.mommie:179
-            node.Floor = Integers.Max(ValueSet.Of<long>(node.Floor, n_2));
+            node.Floor = Integers.Max(node.Floor, n_2);
             node.At(180); // PbftService.mommie:180
-            node.Horizon = Integers.Max(ValueSet.Of<long>(node.Horizon, n_2));
+            node.Horizon = Integers.Max(node.Horizon, n_2);
             node.At(181); // PbftService.mommie:181
             node.PrepareStatements.Retire(10, said => said.Record.N <= n_2, true);
             node.At(182); // PbftService.mommie:182
@@ -2535,7 +2579,7 @@ internal sealed class ReplicaForwardRequestMatch(ReplicaCore node, Held<Request>
             node.Forwarded = node.Forwarded.Set(c, q.Stamp);
             node.At(333); // PbftService.mommie:333
             node.ForwardStatements.Publish(
-                ValueSet.Of<Principal>(PbftServiceFunctions.Primary(node, v)),
+                ValueSet.Singleton(PbftServiceFunctions.Primary(node, v)),
                 Auditors.NoOne,
                 new Forward(v, c, q.Stamp),
                 [
@@ -2825,7 +2869,7 @@ internal sealed class ReplicaEchoMatch(ReplicaCore node, Group<Suspect, Suspect>
                 return;
             }
 
-            if (!given1.Has(node.Constants.F + 1L, node.Constants.R, said => said.IsFor(node.Me)))
+            if (!given1.Has(node.Constants.F + 1L, node.Constants.R, true, ValueSet<Principal>.Empty))
             {
                 WaitFor(given1.NewIssuers);
                 return;
@@ -2917,7 +2961,7 @@ internal sealed class ReplicaLeaveMatch(ReplicaCore node, Group<Suspect, Suspect
                 return;
             }
 
-            if (!given1.Has(2L * node.Constants.F + 1L, node.Constants.R, said => said.IsFor(node.Me)))
+            if (!given1.Has(2L * node.Constants.F + 1L, node.Constants.R, true, ValueSet<Principal>.Empty))
             {
                 WaitFor(given1.NewIssuers);
                 return;
@@ -2966,10 +3010,10 @@ internal sealed class ReplicaLeaveMatch(ReplicaCore node, Group<Suspect, Suspect
             node.At(377); // PbftService.mommie:377
             node.Forwarded = ValueMap<Principal, long>.Empty;
             node.At(378); // PbftService.mommie:378
-            node.Backoff = Integers.Min(ValueSet.Of<long>(2L * node.Backoff, node.Constants.MaxBackoff));
+            node.Backoff = Integers.Min(2L * node.Backoff, node.Constants.MaxBackoff);
             node.At(379); // PbftService.mommie:379
             node.ViewChangeStatements.Publish(
-                ValueSet.Of<Principal>(PbftServiceFunctions.Primary(node, node.View)),
+                ValueSet.Singleton(PbftServiceFunctions.Primary(node, node.View)),
                 Auditors.Of(node.Constants.R),
                 new ViewChange(node.View, node.Stable, ReplicaFunctions.Report(node)),
                 [
@@ -3128,9 +3172,7 @@ internal sealed class ReplicaAnnounceNewViewMatch(ReplicaCore node, Group<ViewCh
             ValueMap<long, long> locks =
                 PbftServiceFunctions.Highest(
                     node,
-                    (from i in q select reports[i]).ToValueSet().Union(
-                        ValueSet.Of<ValueMap<long, long>>(ReplicaFunctions.Report(node))
-                    ),
+                    (from i in q select reports[i]).ToValueSet().Add(ReplicaFunctions.Report(node)),
                     node.Stable
                 );
             node.At(399); // PbftService.mommie:399
@@ -3221,7 +3263,7 @@ internal sealed class ReplicaEnterNewViewMatch(ReplicaCore node, Held<NewView> g
                 node.Constants.R,
                 said =>
                     said.IsVisibleTo(node.Me)
-                        && said.Auditors.ContainsAll(ValueSet.Of<Principal>(node.Me))
+                        && said.Auditors.ContainsAll(ValueSet.Singleton(node.Me))
                         && ReplicaFunctions.IsCovered(node, said.Record, nv.Locked)
             ))
             {
@@ -3298,11 +3340,7 @@ internal sealed class ReplicaReprepareMatch(ReplicaCore node, Group<Prepare, Pre
                 return;
             }
 
-            if (!given1.Has(
-                2L * node.Constants.F + 1L,
-                node.Constants.R,
-                said => said.IsVisibleTo(node.Me) && said.Auditors.ContainsAll(node.Constants.R)
-            ))
+            if (!given1.Has(2L * node.Constants.F + 1L, node.Constants.R, false, node.Constants.R))
             {
                 WaitFor(given1.NewIssuers);
                 return;

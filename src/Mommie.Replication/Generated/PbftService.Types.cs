@@ -55,6 +55,36 @@ internal sealed record Request(Principal Client, long Stamp, Op Op) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Request(Request original)
+    {
+        Client = original.Client;
+        Stamp = original.Stamp;
+        Op = original.Op;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Request? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null && Client == other.Client && Stamp == other.Stamp && Op == other.Op);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    Client.GetHashCode(),
+                    global::Mommie.Runtime.Integers.Hash(Stamp),
+                    Op?.GetHashCode() ?? 0
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD Reply (PbftService.mommie:34).</summary>
@@ -68,6 +98,36 @@ internal sealed record Reply(Principal Client, long Stamp, Result Res) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Reply(Reply original)
+    {
+        Client = original.Client;
+        Stamp = original.Stamp;
+        Res = original.Res;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Reply? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null && Client == other.Client && Stamp == other.Stamp && Res == other.Res);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    Client.GetHashCode(),
+                    global::Mommie.Runtime.Integers.Hash(Stamp),
+                    Res?.GetHashCode() ?? 0
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>
@@ -84,6 +144,36 @@ internal sealed record Forward(long V, Principal Client, long Stamp) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Forward(Forward original)
+    {
+        V = original.V;
+        Client = original.Client;
+        Stamp = original.Stamp;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Forward? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null && V == other.V && Client == other.Client && Stamp == other.Stamp);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(V),
+                    Client.GetHashCode(),
+                    global::Mommie.Runtime.Integers.Hash(Stamp)
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>
@@ -100,6 +190,36 @@ internal sealed record Prepare(long V, long N, ValueSeq<Request> Batch) : IRecor
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Prepare(Prepare original)
+    {
+        V = original.V;
+        N = original.N;
+        Batch = original.Batch;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Prepare? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null && V == other.V && N == other.N && Batch == other.Batch);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(V),
+                    global::Mommie.Runtime.Integers.Hash(N),
+                    Batch?.GetHashCode() ?? 0
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD Commit (PbftService.mommie:39).</summary>
@@ -113,6 +233,36 @@ internal sealed record Commit(long V, long N, ValueSeq<Request> Batch) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Commit(Commit original)
+    {
+        V = original.V;
+        N = original.N;
+        Batch = original.Batch;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Commit? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null && V == other.V && N == other.N && Batch == other.Batch);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(V),
+                    global::Mommie.Runtime.Integers.Hash(N),
+                    Batch?.GetHashCode() ?? 0
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>
@@ -129,6 +279,45 @@ internal sealed record Checkpoint(long N, AppState App, ValueMap<Principal, long
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Checkpoint(Checkpoint original)
+    {
+        N = original.N;
+        App = original.App;
+        Last = original.Last;
+        Answers = original.Answers;
+        Unsaved = original.Unsaved;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Checkpoint? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null
+                && N == other.N
+                && App == other.App
+                && Last == other.Last
+                && Answers == other.Answers
+                && Unsaved == other.Unsaved);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(N),
+                    App?.GetHashCode() ?? 0,
+                    Last?.GetHashCode() ?? 0,
+                    Answers?.GetHashCode() ?? 0,
+                    global::Mommie.Runtime.Integers.Hash(Unsaved)
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>
@@ -145,6 +334,27 @@ internal sealed record Stable(long N) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Stable(Stable original)
+    {
+        N = original.N;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Stable? other) => ReferenceEquals(this, other) || (other is not null && N == other.N);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash = global::System.HashCode.Combine(global::Mommie.Runtime.Integers.Hash(N));
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>
@@ -161,6 +371,27 @@ internal sealed record Suspect(long V) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Suspect(Suspect original)
+    {
+        V = original.V;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Suspect? other) => ReferenceEquals(this, other) || (other is not null && V == other.V);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash = global::System.HashCode.Combine(global::Mommie.Runtime.Integers.Hash(V));
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>
@@ -177,6 +408,36 @@ internal sealed record ViewChange(long V, long Stable, ValueMap<long, long> Prep
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private ViewChange(ViewChange original)
+    {
+        V = original.V;
+        Stable = original.Stable;
+        Prepared = original.Prepared;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(ViewChange? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null && V == other.V && Stable == other.Stable && Prepared == other.Prepared);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(V),
+                    global::Mommie.Runtime.Integers.Hash(Stable),
+                    Prepared?.GetHashCode() ?? 0
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>
@@ -193,6 +454,33 @@ internal sealed record NewView(long V, ValueMap<long, long> Locked) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private NewView(NewView original)
+    {
+        V = original.V;
+        Locked = original.Locked;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(NewView? other) =>
+        ReferenceEquals(this, other) || (other is not null && V == other.V && Locked == other.Locked);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(V),
+                    Locked?.GetHashCode() ?? 0
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>The univalent part of RECORD Stable: what the issuers of a quorum agree on where other fields are each issuer's own.</summary>
@@ -226,6 +514,28 @@ internal sealed record ViewChangePartV(long V) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private ViewChangePartV(ViewChangePartV original)
+    {
+        V = original.V;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(ViewChangePartV? other) =>
+        ReferenceEquals(this, other) || (other is not null && V == other.V);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash = global::System.HashCode.Combine(global::Mommie.Runtime.Integers.Hash(V));
+        }
+
+        return hash;
+    }
 
     /// <summary>The part of a whole record.</summary>
     public static ViewChangePartV Of(ViewChange record)

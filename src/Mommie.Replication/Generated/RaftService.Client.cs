@@ -237,17 +237,26 @@ internal sealed class ClientCore : NodeCore, IClient
     }
 
     /// <inheritdoc/>
-    protected override void Save() => Saved = ClientState.Of(this);
+    protected override void Save()
+    {
+        savedIssued = Issued;
+        savedCompleted = Completed;
+        savedOpen = Open;
+    }
 
     /// <inheritdoc/>
     protected override void Undo()
     {
-        Issued = Saved!.Issued;
-        Completed = Saved!.Completed;
-        Open = Saved!.Open;
+        Issued = savedIssued;
+        Completed = savedCompleted;
+        Open = savedOpen;
     }
 
-    private ClientState? Saved { get; set; }
+    private long savedIssued = default!;
+
+    private long savedCompleted = default!;
+
+    private Option<Op> savedOpen = default!;
 
     private void OnSubmitCalls(PendingCall call)
     {
@@ -344,7 +353,7 @@ internal sealed class ClientAcceptMatch(ClientCore node, Group<Reply, Reply> giv
                 return;
             }
 
-            if (!given1.Has(1L, node.Constants.R, said => said.IsFor(node.Me)))
+            if (!given1.Has(1L, node.Constants.R, true, ValueSet<Principal>.Empty))
             {
                 WaitFor(given1.NewIssuers);
                 return;

@@ -43,7 +43,7 @@ internal sealed class RaftServiceFormats : IRaftServiceFormats
         Result = setting.FormatOf("Result", opaque.Result);
         AppState = setting.FormatOf("AppState", opaque.AppState);
         Status = Formats.Enum<Status>();
-        Request = new RequestFormat(this);
+        Request = Formats.Interned(0, new RequestFormat(this));
         Reply = new ReplyFormat(this);
         Entry = new EntryFormat(this);
         RequestPreVote = new RequestPreVoteFormat();

@@ -1141,36 +1141,36 @@ internal sealed class ReplicaCore : NodeCore, IReplica
     private bool CanBeSaidRequestPreVote(Said<RequestPreVote> said) =>
         this.Constants.R.Contains(said.Issuer)
             && this.Constants.PreVote
-            && said.CanBeFor(Me, this.Constants.R.Minus(ValueSet.Of<Principal>(said.Issuer)), Auditors.NoOne);
+            && said.CanBeFor(Me, this.Constants.R.Remove(said.Issuer), Auditors.NoOne);
 
     /// <summary>Whether a PUBLISH of PreVote can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidPreVote(Said<PreVote> said) =>
         (this.Constants.R.Contains(said.Issuer)
                 && this.Constants.PreVote
-                && said.CanBeFor(Me, ValueSet.Of<Principal>(said.Issuer), Auditors.NoOne))
+                && said.CanBeFor(Me, ValueSet.Singleton(said.Issuer), Auditors.NoOne))
             || (this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.NoOne));
 
     /// <summary>Whether a PUBLISH of RequestVote can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidRequestVote(Said<RequestVote> said) =>
         (this.Constants.R.Contains(said.Issuer)
                 && !this.Constants.PreVote
-                && said.CanBeFor(Me, this.Constants.R.Minus(ValueSet.Of<Principal>(said.Issuer)), Auditors.NoOne))
+                && said.CanBeFor(Me, this.Constants.R.Remove(said.Issuer), Auditors.NoOne))
             || (this.Constants.R.Contains(said.Issuer)
-                && said.CanBeFor(Me, this.Constants.R.Minus(ValueSet.Of<Principal>(said.Issuer)), Auditors.NoOne));
+                && said.CanBeFor(Me, this.Constants.R.Remove(said.Issuer), Auditors.NoOne));
 
     /// <summary>Whether a PUBLISH of Vote can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidVote(Said<Vote> said) =>
         (this.Constants.R.Contains(said.Issuer)
                 && !this.Constants.PreVote
-                && said.CanBeFor(Me, ValueSet.Of<Principal>(said.Issuer), Auditors.NoOne))
+                && said.CanBeFor(Me, ValueSet.Singleton(said.Issuer), Auditors.NoOne))
             || (this.Constants.R.Contains(said.Issuer)
-                && said.CanBeFor(Me, ValueSet.Of<Principal>(said.Issuer), Auditors.NoOne))
+                && said.CanBeFor(Me, ValueSet.Singleton(said.Issuer), Auditors.NoOne))
             || (this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.NoOne));
 
     /// <summary>Whether a PUBLISH of Heartbeat can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidHeartbeat(Said<Heartbeat> said) =>
         this.Constants.R.Contains(said.Issuer)
-            && said.CanBeFor(Me, this.Constants.R.Minus(ValueSet.Of<Principal>(said.Issuer)), Auditors.NoOne);
+            && said.CanBeFor(Me, this.Constants.R.Remove(said.Issuer), Auditors.NoOne);
 
     /// <summary>Whether a PUBLISH of Alive can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidAlive(Said<Alive> said) =>
@@ -1244,31 +1244,82 @@ internal sealed class ReplicaCore : NodeCore, IReplica
     }
 
     /// <inheritdoc/>
-    protected override void Save() => Saved = ReplicaState.Of(this);
+    protected override void Save()
+    {
+        savedTerm = Term;
+        savedStatus = Status;
+        savedVoted = Voted;
+        savedBeat = Beat;
+        savedRound = Round;
+        savedPolled = Polled;
+        savedLog = Log;
+        savedBase = Base;
+        savedBaseTerm = BaseTerm;
+        savedApplied = Applied;
+        savedMatched = Matched;
+        savedLast = Last;
+        savedAnswers = Answers;
+        savedSettled = Settled;
+        savedSeen = Seen;
+        savedSent = Sent;
+        savedAcked = Acked;
+    }
 
     /// <inheritdoc/>
     protected override void Undo()
     {
-        Term = Saved!.Term;
-        Status = Saved!.Status;
-        Voted = Saved!.Voted;
-        Beat = Saved!.Beat;
-        Round = Saved!.Round;
-        Polled = Saved!.Polled;
-        Log = Saved!.Log;
-        Base = Saved!.Base;
-        BaseTerm = Saved!.BaseTerm;
-        Applied = Saved!.Applied;
-        Matched = Saved!.Matched;
-        Last = Saved!.Last;
-        Answers = Saved!.Answers;
-        Settled = Saved!.Settled;
-        Seen = Saved!.Seen;
-        Sent = Saved!.Sent;
-        Acked = Saved!.Acked;
+        Term = savedTerm;
+        Status = savedStatus;
+        Voted = savedVoted;
+        Beat = savedBeat;
+        Round = savedRound;
+        Polled = savedPolled;
+        Log = savedLog;
+        Base = savedBase;
+        BaseTerm = savedBaseTerm;
+        Applied = savedApplied;
+        Matched = savedMatched;
+        Last = savedLast;
+        Answers = savedAnswers;
+        Settled = savedSettled;
+        Seen = savedSeen;
+        Sent = savedSent;
+        Acked = savedAcked;
     }
 
-    private ReplicaState? Saved { get; set; }
+    private long savedTerm = default!;
+
+    private Status savedStatus = default!;
+
+    private bool savedVoted = default!;
+
+    private long savedBeat = default!;
+
+    private long savedRound = default!;
+
+    private ValueMap<Principal, long> savedPolled = default!;
+
+    private ValueSeq<Entry> savedLog = default!;
+
+    private long savedBase = default!;
+
+    private long savedBaseTerm = default!;
+
+    private long savedApplied = default!;
+
+    private long savedMatched = default!;
+
+    private ValueMap<Principal, long> savedLast = default!;
+
+    private ValueMap<Principal, Result> savedAnswers = default!;
+
+    private ValueMap<Principal, long> savedSettled = default!;
+
+    private ValueMap<Principal, long> savedSeen = default!;
+
+    private ValueMap<Principal, long> savedSent = default!;
+
+    private ValueMap<Principal, long> savedAcked = default!;
 
     private void OnRequestPreVoteStatements(Held<RequestPreVote> said)
     {
@@ -1413,7 +1464,7 @@ internal sealed class ReplicaTimeoutMatch(ReplicaCore node)
                 node.Round = node.Round + 1L;
                 node.At(217); // RaftService.mommie:217
                 node.RequestPreVoteStatements.Publish(
-                    node.Constants.R.Minus(ValueSet.Of<Principal>(node.Me)),
+                    node.Constants.R.Remove(node.Me),
                     Auditors.NoOne,
                     new RequestPreVote(
                         node.Term,
@@ -1425,7 +1476,7 @@ internal sealed class ReplicaTimeoutMatch(ReplicaCore node)
                 );
                 node.At(218); // RaftService.mommie:218
                 node.PreVoteStatements.Publish(
-                    ValueSet.Of<Principal>(node.Me),
+                    ValueSet.Singleton(node.Me),
                     Auditors.NoOne,
                     new PreVote(node.Me, node.Round),
                     []
@@ -1491,7 +1542,7 @@ internal sealed class ReplicaTimeoutMatch(ReplicaCore node)
                 node.Voted = true;
                 node.At(157); // RaftService.mommie:157
                 node.RequestVoteStatements.Publish(
-                    node.Constants.R.Minus(ValueSet.Of<Principal>(node.Me)),
+                    node.Constants.R.Remove(node.Me),
                     Auditors.NoOne,
                     new RequestVote(
                         node.Term,
@@ -1502,7 +1553,7 @@ internal sealed class ReplicaTimeoutMatch(ReplicaCore node)
                 );
                 node.At(158); // RaftService.mommie:158
                 node.VoteStatements.Publish(
-                    ValueSet.Of<Principal>(node.Me),
+                    ValueSet.Singleton(node.Me),
                     Auditors.NoOne,
                     new Vote(node.Term),
                     []
@@ -1625,7 +1676,7 @@ internal sealed class ReplicaGrantPreVoteMatch(ReplicaCore node, Held<RequestPre
             {
                 node.At(232); // RaftService.mommie:232
                 node.PreVoteStatements.Publish(
-                    ValueSet.Of<Principal>(p),
+                    ValueSet.Singleton(p),
                     Auditors.NoOne,
                     new PreVote(p, r.Round),
                     []
@@ -1682,7 +1733,7 @@ internal sealed class ReplicaCampaignMatch(ReplicaCore node, Group<PreVote, PreV
                 return;
             }
 
-            if (!given1.Has(RaftServiceFunctions.Majority(node), node.Constants.R, said => said.IsFor(node.Me)))
+            if (!given1.Has(RaftServiceFunctions.Majority(node), node.Constants.R, true, ValueSet<Principal>.Empty))
             {
                 WaitFor(given1.NewIssuers);
                 return;
@@ -1755,7 +1806,7 @@ internal sealed class ReplicaCampaignMatch(ReplicaCore node, Group<PreVote, PreV
             node.Voted = true;
             node.At(157); // RaftService.mommie:157
             node.RequestVoteStatements.Publish(
-                node.Constants.R.Minus(ValueSet.Of<Principal>(node.Me)),
+                node.Constants.R.Remove(node.Me),
                 Auditors.NoOne,
                 new RequestVote(
                     node.Term,
@@ -1765,12 +1816,7 @@ internal sealed class ReplicaCampaignMatch(ReplicaCore node, Group<PreVote, PreV
                 []
             );
             node.At(158); // RaftService.mommie:158
-            node.VoteStatements.Publish(
-                ValueSet.Of<Principal>(node.Me),
-                Auditors.NoOne,
-                new Vote(node.Term),
-                []
-            );
+            node.VoteStatements.Publish(ValueSet.Singleton(node.Me), Auditors.NoOne, new Vote(node.Term), []);
         }
     }
 }
@@ -1878,12 +1924,7 @@ internal sealed class ReplicaGrantVoteMatch(ReplicaCore node, Held<RequestVote> 
                 node.At(249); // RaftService.mommie:249
                 node.Voted = true;
                 node.At(250); // RaftService.mommie:250
-                node.VoteStatements.Publish(
-                    ValueSet.Of<Principal>(p),
-                    Auditors.NoOne,
-                    new Vote(node.Term),
-                    []
-                );
+                node.VoteStatements.Publish(ValueSet.Singleton(p), Auditors.NoOne, new Vote(node.Term), []);
             }
         }
     }
@@ -1919,7 +1960,7 @@ internal sealed class ReplicaLeadMatch(ReplicaCore node, Group<Vote, Vote> given
                 return;
             }
 
-            if (!given1.Has(RaftServiceFunctions.Majority(node), node.Constants.R, said => said.IsFor(node.Me)))
+            if (!given1.Has(RaftServiceFunctions.Majority(node), node.Constants.R, true, ValueSet<Principal>.Empty))
             {
                 WaitFor(given1.NewIssuers);
                 return;
@@ -1957,7 +1998,7 @@ internal sealed class ReplicaLeadMatch(ReplicaCore node, Group<Vote, Vote> given
             node.Beat = node.Beat + 1L;
             node.At(163); // RaftService.mommie:163
             node.HeartbeatStatements.Publish(
-                node.Constants.R.Minus(ValueSet.Of<Principal>(node.Me)),
+                node.Constants.R.Remove(node.Me),
                 Auditors.NoOne,
                 new Heartbeat(node.Term, node.Beat, node.Applied),
                 []
@@ -2026,7 +2067,7 @@ internal sealed class ReplicaTickMatch(ReplicaCore node)
         {
             node.At(270); // RaftService.mommie:270
             if (1L
-                    + (from f in node.Constants.R.Minus(ValueSet.Of<Principal>(node.Me))
+                    + (from f in node.Constants.R.Remove(node.Me)
                         where ReplicaFunctions.HeardWithin(node, f, node.Constants.Patience)
                         select f).ToValueSet().Size
                 >= RaftServiceFunctions.Majority(node))
@@ -2035,7 +2076,7 @@ internal sealed class ReplicaTickMatch(ReplicaCore node)
                 node.Beat = node.Beat + 1L;
                 node.At(163); // RaftService.mommie:163
                 node.HeartbeatStatements.Publish(
-                    node.Constants.R.Minus(ValueSet.Of<Principal>(node.Me)),
+                    node.Constants.R.Remove(node.Me),
                     Auditors.NoOne,
                     new Heartbeat(node.Term, node.Beat, node.Applied),
                     []
@@ -2166,9 +2207,9 @@ internal sealed class ReplicaFollowMatch(ReplicaCore node, Held<Heartbeat> given
             node.At(281); // RaftService.mommie:281
             node.Voted = true;
             node.At(282); // RaftService.mommie:282
-            node.Beat = Integers.Max(ValueSet.Of<long>(node.Beat, h.N));
+            node.Beat = Integers.Max(node.Beat, h.N);
             node.At(283); // RaftService.mommie:283
-            long commit = Integers.Min(ValueSet.Of<long>(h.Commit, node.Matched));
+            long commit = Integers.Min(h.Commit, node.Matched);
             node.At(186); // RaftService.mommie:186
             if (commit > node.Applied)
             {
@@ -2205,9 +2246,7 @@ internal sealed class ReplicaFollowMatch(ReplicaCore node, Held<Heartbeat> given
                         )
                     );
                 node.At(177); // RaftService.mommie:177
-                long cut =
-                    Integers.Max(ValueSet.Of<long>(needed, node.Applied - node.Constants.Backlog))
-                        - node.Constants.Keep;
+                long cut = Integers.Max(needed, node.Applied - node.Constants.Backlog) - node.Constants.Keep;
                 node.At(178); // RaftService.mommie:178
                 if (cut > node.Base + node.Constants.Keep)
                 {
@@ -2216,13 +2255,13 @@ internal sealed class ReplicaFollowMatch(ReplicaCore node, Held<Heartbeat> given
                     node.At(180); // RaftService.mommie:180
                     node.Log = ValueSeq.Slice(node.Log, cut - node.Base, node.Log.Size);
                     node.At(181); // RaftService.mommie:181
-                    node.Base = Integers.Max(ValueSet.Of<long>(node.Base, cut));
+                    node.Base = Integers.Max(node.Base, cut);
                 }
             }
 
             node.At(284); // RaftService.mommie:284
             node.AliveStatements.Publish(
-                ValueSet.Of<Principal>(l),
+                ValueSet.Singleton(l),
                 Auditors.NoOne,
                 new Alive(node.Term, node.Beat, node.Matched),
                 []
@@ -2324,11 +2363,7 @@ internal sealed class ReplicaTrackMatch(ReplicaCore node, Held<Alive> given1)
                 node.At(296); // RaftService.mommie:296
                 node.Sent = node.Sent.Set(f, a.Matched);
                 node.At(297); // RaftService.mommie:297
-                node.Acked =
-                    node.Acked.Set(
-                        f,
-                        Integers.Max(ValueSet.Of<long>(node.Acked.GetValueOrDefault(f, 0L), a.Matched))
-                    );
+                node.Acked = node.Acked.Set(f, Integers.Max(node.Acked.GetValueOrDefault(f, 0L), a.Matched));
             }
 
             node.At(299); // RaftService.mommie:299
@@ -2529,7 +2564,7 @@ internal sealed class ReplicaReplicateMatch(ReplicaCore node)
             node.Sent = node.Sent.Set(f, prev + entries.Size);
             node.At(323); // RaftService.mommie:323
             node.AppendStatements.Publish(
-                ValueSet.Of<Principal>(f),
+                ValueSet.Singleton(f),
                 Auditors.NoOne,
                 new Append(f, t, prev, entries, node.Applied),
                 []
@@ -2640,7 +2675,7 @@ internal sealed class ReplicaSendSnapshotMatch(ReplicaCore node)
             );
             node.At(335); // RaftService.mommie:335
             node.InstallStatements.Publish(
-                ValueSet.Of<Principal>(f),
+                ValueSet.Singleton(f),
                 Auditors.NoOne,
                 new Install(
                     f,
@@ -2740,7 +2775,7 @@ internal sealed class ReplicaExtendMatch(ReplicaCore node, Held<Append> given1)
             }
 
             node.At(345); // RaftService.mommie:345
-            long commit = Integers.Min(ValueSet.Of<long>(a.Commit, node.Matched));
+            long commit = Integers.Min(a.Commit, node.Matched);
             node.At(186); // RaftService.mommie:186
             if (commit > node.Applied)
             {
@@ -2777,9 +2812,7 @@ internal sealed class ReplicaExtendMatch(ReplicaCore node, Held<Append> given1)
                         )
                     );
                 node.At(177); // RaftService.mommie:177
-                long cut =
-                    Integers.Max(ValueSet.Of<long>(needed, node.Applied - node.Constants.Backlog))
-                        - node.Constants.Keep;
+                long cut = Integers.Max(needed, node.Applied - node.Constants.Backlog) - node.Constants.Keep;
                 node.At(178); // RaftService.mommie:178
                 if (cut > node.Base + node.Constants.Keep)
                 {
@@ -2788,7 +2821,7 @@ internal sealed class ReplicaExtendMatch(ReplicaCore node, Held<Append> given1)
                     node.At(180); // RaftService.mommie:180
                     node.Log = ValueSeq.Slice(node.Log, cut - node.Base, node.Log.Size);
                     node.At(181); // RaftService.mommie:181
-                    node.Base = Integers.Max(ValueSet.Of<long>(node.Base, cut));
+                    node.Base = Integers.Max(node.Base, cut);
                 }
             }
 
@@ -2796,7 +2829,7 @@ internal sealed class ReplicaExtendMatch(ReplicaCore node, Held<Append> given1)
             Principal leader = l;
             node.At(168); // RaftService.mommie:168
             node.AppendedStatements.Publish(
-                ValueSet.Of<Principal>(leader),
+                ValueSet.Singleton(leader),
                 Auditors.NoOne,
                 new Appended(node.Term, node.Matched),
                 []
@@ -2905,26 +2938,25 @@ internal sealed class ReplicaInstallSnapshotMatch(ReplicaCore node, Held<Install
                     ? ValueSeq.Slice(node.Log, s.Index - node.Base, node.Log.Size)
                     : ValueSeq<Entry>.Empty;
             node.At(354); // RaftService.mommie:354
-            node.Base = Integers.Max(ValueSet.Of<long>(node.Base, s.Index));
+            node.Base = Integers.Max(node.Base, s.Index);
             node.At(355); // RaftService.mommie:355
             node.BaseTerm = s.LastTerm;
             node.At(356); // RaftService.mommie:356
-            node.Applied = Integers.Max(ValueSet.Of<long>(node.Applied, s.Index));
+            node.Applied = Integers.Max(node.Applied, s.Index);
             node.At(357); // RaftService.mommie:357
             node.Matched = s.Index;
             node.At(358); // RaftService.mommie:358
             node.Application.Restore(s.App);
             node.At(359); // RaftService.mommie:359
             node.Last =
-                (from c in node.Constants.C
-                    select (c, Integers.Max(ValueSet.Of<long>(node.Last[c], s.Last[c])))).ToValueMap();
+                (from c in node.Constants.C select (c, Integers.Max(node.Last[c], s.Last[c]))).ToValueMap();
             node.At(360); // RaftService.mommie:360
             node.Answers = s.Answers;
             node.At(361); // RaftService.mommie:361
             Principal leader = l;
             node.At(168); // RaftService.mommie:168
             node.AppendedStatements.Publish(
-                ValueSet.Of<Principal>(leader),
+                ValueSet.Singleton(leader),
                 Auditors.NoOne,
                 new Appended(node.Term, node.Matched),
                 []
@@ -3172,9 +3204,7 @@ internal sealed class ReplicaCommitMatch(ReplicaCore node)
                         )
                     );
                 node.At(177); // RaftService.mommie:177
-                long cut =
-                    Integers.Max(ValueSet.Of<long>(needed, node.Applied - node.Constants.Backlog))
-                        - node.Constants.Keep;
+                long cut = Integers.Max(needed, node.Applied - node.Constants.Backlog) - node.Constants.Keep;
                 node.At(178); // RaftService.mommie:178
                 if (cut > node.Base + node.Constants.Keep)
                 {
@@ -3183,7 +3213,7 @@ internal sealed class ReplicaCommitMatch(ReplicaCore node)
                     node.At(180); // RaftService.mommie:180
                     node.Log = ValueSeq.Slice(node.Log, cut - node.Base, node.Log.Size);
                     node.At(181); // RaftService.mommie:181
-                    node.Base = Integers.Max(ValueSet.Of<long>(node.Base, cut));
+                    node.Base = Integers.Max(node.Base, cut);
                 }
             }
         }
@@ -3271,7 +3301,7 @@ internal sealed class ReplicaAnswerMatch(ReplicaCore node, Held<Request> given1)
         {
             node.At(386); // RaftService.mommie:386
             node.ReplyStatements.Publish(
-                ValueSet.Of<Principal>(c),
+                ValueSet.Singleton(c),
                 Auditors.NoOne,
                 new Reply(c, q.Stamp, node.Answers[c]),
                 []
@@ -3341,8 +3371,7 @@ internal sealed class ReplicaSettleMatch(ReplicaCore node, Held<Request> given1)
         checked
         {
             node.At(393); // RaftService.mommie:393
-            node.Settled =
-                node.Settled.Set(c, Integers.Max(ValueSet.Of<long>(node.Settled[c], q.Stamp - 1L)));
+            node.Settled = node.Settled.Set(c, Integers.Max(node.Settled[c], q.Stamp - 1L));
             node.At(394); // RaftService.mommie:394
             node.RequestStatements.RetireOf(
                 c,

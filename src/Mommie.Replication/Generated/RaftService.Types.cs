@@ -71,6 +71,36 @@ internal sealed record Request(Principal Client, long Stamp, Op Op) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Request(Request original)
+    {
+        Client = original.Client;
+        Stamp = original.Stamp;
+        Op = original.Op;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Request? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null && Client == other.Client && Stamp == other.Stamp && Op == other.Op);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    Client.GetHashCode(),
+                    global::Mommie.Runtime.Integers.Hash(Stamp),
+                    Op?.GetHashCode() ?? 0
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD Reply (RaftService.mommie:36).</summary>
@@ -84,6 +114,36 @@ internal sealed record Reply(Principal Client, long Stamp, Result Res) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Reply(Reply original)
+    {
+        Client = original.Client;
+        Stamp = original.Stamp;
+        Res = original.Res;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Reply? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null && Client == other.Client && Stamp == other.Stamp && Res == other.Res);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    Client.GetHashCode(),
+                    global::Mommie.Runtime.Integers.Hash(Stamp),
+                    Res?.GetHashCode() ?? 0
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>
@@ -100,6 +160,33 @@ internal sealed record Entry(long Term, Option<Request> Request) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Entry(Entry original)
+    {
+        Term = original.Term;
+        Request = original.Request;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Entry? other) =>
+        ReferenceEquals(this, other) || (other is not null && Term == other.Term && Request == other.Request);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(Term),
+                    Request.GetHashCode()
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD RequestPreVote (RaftService.mommie:39).</summary>
@@ -113,6 +200,42 @@ internal sealed record RequestPreVote(long Term, long Round, long LastIndex, lon
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private RequestPreVote(RequestPreVote original)
+    {
+        Term = original.Term;
+        Round = original.Round;
+        LastIndex = original.LastIndex;
+        LastTerm = original.LastTerm;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(RequestPreVote? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null
+                && Term == other.Term
+                && Round == other.Round
+                && LastIndex == other.LastIndex
+                && LastTerm == other.LastTerm);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(Term),
+                    global::Mommie.Runtime.Integers.Hash(Round),
+                    global::Mommie.Runtime.Integers.Hash(LastIndex),
+                    global::Mommie.Runtime.Integers.Hash(LastTerm)
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD PreVote (RaftService.mommie:40).</summary>
@@ -126,6 +249,34 @@ internal sealed record PreVote(Principal Candidate, long Round) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private PreVote(PreVote original)
+    {
+        Candidate = original.Candidate;
+        Round = original.Round;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(PreVote? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null && Candidate == other.Candidate && Round == other.Round);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    Candidate.GetHashCode(),
+                    global::Mommie.Runtime.Integers.Hash(Round)
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD RequestVote (RaftService.mommie:41).</summary>
@@ -139,6 +290,39 @@ internal sealed record RequestVote(long Term, long LastIndex, long LastTerm) : I
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private RequestVote(RequestVote original)
+    {
+        Term = original.Term;
+        LastIndex = original.LastIndex;
+        LastTerm = original.LastTerm;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(RequestVote? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null
+                && Term == other.Term
+                && LastIndex == other.LastIndex
+                && LastTerm == other.LastTerm);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(Term),
+                    global::Mommie.Runtime.Integers.Hash(LastIndex),
+                    global::Mommie.Runtime.Integers.Hash(LastTerm)
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD Vote (RaftService.mommie:42).</summary>
@@ -152,6 +336,28 @@ internal sealed record Vote(long Term) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Vote(Vote original)
+    {
+        Term = original.Term;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Vote? other) =>
+        ReferenceEquals(this, other) || (other is not null && Term == other.Term);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash = global::System.HashCode.Combine(global::Mommie.Runtime.Integers.Hash(Term));
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD Heartbeat (RaftService.mommie:43).</summary>
@@ -165,6 +371,36 @@ internal sealed record Heartbeat(long Term, long N, long Commit) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Heartbeat(Heartbeat original)
+    {
+        Term = original.Term;
+        N = original.N;
+        Commit = original.Commit;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Heartbeat? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null && Term == other.Term && N == other.N && Commit == other.Commit);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(Term),
+                    global::Mommie.Runtime.Integers.Hash(N),
+                    global::Mommie.Runtime.Integers.Hash(Commit)
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD Alive (RaftService.mommie:44).</summary>
@@ -178,6 +414,36 @@ internal sealed record Alive(long Term, long N, long Matched) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Alive(Alive original)
+    {
+        Term = original.Term;
+        N = original.N;
+        Matched = original.Matched;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Alive? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null && Term == other.Term && N == other.N && Matched == other.Matched);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(Term),
+                    global::Mommie.Runtime.Integers.Hash(N),
+                    global::Mommie.Runtime.Integers.Hash(Matched)
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD Append (RaftService.mommie:45).</summary>
@@ -191,6 +457,45 @@ internal sealed record Append(Principal Follower, long Term, long Prev, ValueSeq
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Append(Append original)
+    {
+        Follower = original.Follower;
+        Term = original.Term;
+        Prev = original.Prev;
+        Entries = original.Entries;
+        Commit = original.Commit;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Append? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null
+                && Follower == other.Follower
+                && Term == other.Term
+                && Prev == other.Prev
+                && Entries == other.Entries
+                && Commit == other.Commit);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    Follower.GetHashCode(),
+                    global::Mommie.Runtime.Integers.Hash(Term),
+                    global::Mommie.Runtime.Integers.Hash(Prev),
+                    Entries?.GetHashCode() ?? 0,
+                    global::Mommie.Runtime.Integers.Hash(Commit)
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD Install (RaftService.mommie:46).</summary>
@@ -204,6 +509,51 @@ internal sealed record Install(Principal Follower, long Term, long Index, long L
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Install(Install original)
+    {
+        Follower = original.Follower;
+        Term = original.Term;
+        Index = original.Index;
+        LastTerm = original.LastTerm;
+        App = original.App;
+        Last = original.Last;
+        Answers = original.Answers;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Install? other) =>
+        ReferenceEquals(this, other)
+            || (other is not null
+                && Follower == other.Follower
+                && Term == other.Term
+                && Index == other.Index
+                && LastTerm == other.LastTerm
+                && App == other.App
+                && Last == other.Last
+                && Answers == other.Answers);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    Follower.GetHashCode(),
+                    global::Mommie.Runtime.Integers.Hash(Term),
+                    global::Mommie.Runtime.Integers.Hash(Index),
+                    global::Mommie.Runtime.Integers.Hash(LastTerm),
+                    App?.GetHashCode() ?? 0,
+                    Last?.GetHashCode() ?? 0,
+                    Answers?.GetHashCode() ?? 0
+                );
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>RECORD Appended (RaftService.mommie:55).</summary>
@@ -217,4 +567,31 @@ internal sealed record Appended(long Term, long Index) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    private int hash;
+
+    private Appended(Appended original)
+    {
+        Term = original.Term;
+        Index = original.Index;
+    }
+
+    /// <inheritdoc/>
+    public bool Equals(Appended? other) =>
+        ReferenceEquals(this, other) || (other is not null && Term == other.Term && Index == other.Index);
+
+    /// <inheritdoc/>
+    public override int GetHashCode()
+    {
+        if (hash == 0)
+        {
+            hash =
+                global::System.HashCode.Combine(
+                    global::Mommie.Runtime.Integers.Hash(Term),
+                    global::Mommie.Runtime.Integers.Hash(Index)
+                );
+        }
+
+        return hash;
+    }
 }

@@ -31,7 +31,7 @@ public readonly struct Auditors : IEquatable<Auditors>
 
     /// <summary>One auditor.</summary>
     /// <param name="auditor">The auditor.</param>
-    public static implicit operator Auditors(Principal auditor) => Of(ValueSet.Of(auditor));
+    public static implicit operator Auditors(Principal auditor) => Of(auditor.Singleton);
 
     /// <summary>Whether the slots are equal.</summary>
     /// <param name="left">A slot.</param>

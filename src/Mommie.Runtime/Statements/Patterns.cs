@@ -101,6 +101,15 @@ public static class Patterns
         }
     }
 
+    /// <summary>Whether some statement satisfies a pattern with one issuer.</summary>
+    /// <typeparam name="TRecord">The record type.</typeparam>
+    /// <param name="knowledge">What the node knows.</param>
+    /// <param name="condition">The pattern, on one statement.</param>
+    /// <returns>Whether there is one.</returns>
+    public static bool IsKnown<TRecord>(this IKnowledge? knowledge, Func<Said<TRecord>, bool> condition)
+        where TRecord : class, IRecord =>
+        knowledge is Part<TRecord> part ? part.Any(condition) : knowledge.Known(condition).Any();
+
     /// <summary>Whether at least so many distinct issuers vouch for the same part.</summary>
     /// <typeparam name="TRecord">The record type.</typeparam>
     /// <typeparam name="TPart">The univalent part.</typeparam>

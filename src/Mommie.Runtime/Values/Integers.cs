@@ -93,6 +93,18 @@ public static class Integers
         return numbers.ToValueSet();
     }
 
+    /// <summary><c>MIN({ a, b })</c>.</summary>
+    /// <param name="a">A number.</param>
+    /// <param name="b">A number.</param>
+    /// <returns>The smaller.</returns>
+    public static long Min(long a, long b) => Math.Min(a, b);
+
+    /// <summary><c>MAX({ a, b })</c>.</summary>
+    /// <param name="a">A number.</param>
+    /// <param name="b">A number.</param>
+    /// <returns>The larger.</returns>
+    public static long Max(long a, long b) => Math.Max(a, b);
+
     /// <summary><c>MIN(S)</c>.</summary>
     /// <param name="numbers">The numbers.</param>
     /// <returns>The smallest.</returns>

@@ -1,3 +1,6 @@
+using System.Runtime.CompilerServices;
+using Mommie.Runtime.Sharing;
+
 namespace Mommie.Runtime;
 
 /// <summary>A value of type OPTION: <c>SOME(x)</c> or <c>NIL</c>. The default value is <c>NIL</c>.</summary>
@@ -29,6 +32,16 @@ public readonly record struct Option<T> : IOption
     /// <param name="otherwise">What <c>NIL</c> gives.</param>
     /// <returns>The value inside, or <paramref name="otherwise"/>.</returns>
     public T Or(T otherwise) => IsSome ? inside! : otherwise;
+
+    /// <summary>Whether both are <c>NIL</c>, or hold equal values.</summary>
+    /// <param name="other">The other option.</param>
+    /// <returns>Whether they are equal.</returns>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public bool Equals(Option<T> other) =>
+        IsSome == other.IsSome && (!IsSome || SetParts<T>.AreEqual(inside!, other.inside!));
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => inside is null || !IsSome ? 0 : unchecked(1 + SetParts<T>.HashOf(inside));
 
     /// <summary>The value as the language writes it.</summary>
     /// <returns><c>NIL</c> or <c>SOME(x)</c>.</returns>

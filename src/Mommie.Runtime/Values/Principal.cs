@@ -7,20 +7,32 @@ namespace Mommie.Runtime;
 /// <param name="Name">The principal's name, unique in the whole system.</param>
 public readonly record struct Principal(string Name)
 {
+    private readonly PrincipalName? name = PrincipalName.Of(Name);
+
+    /// <summary>The principal's name, unique in the whole system.</summary>
+    public string Name
+    {
+        get => name?.Text!;
+        init => name = PrincipalName.Of(value);
+    }
+
+    /// <summary>Whether this is the default value, which has no name.</summary>
+    internal bool IsNobody => name is null;
+
+    /// <summary>The set of this principal alone; the same object each time.</summary>
+    internal ValueSet<Principal> Singleton => name is null ? ValueSet.Of(this) : name.Singleton ??= ValueSet.Of(this);
+
+    /// <summary>Whether the names are equal.</summary>
+    /// <param name="other">The other principal.</param>
+    /// <returns>Whether they are the same principal.</returns>
+    public bool Equals(Principal other) =>
+        name == other.name || (name is { IsInterned: false } && name.Text == other.Name);
+
     /// <summary>The name.</summary>
     /// <returns><see cref="Name"/>, or <c>?</c> for the default value.</returns>
     public override string ToString() => Name ?? "?";
 
     /// <summary>A hash of the name. Names are short and fixed by the deployment, so it need not withstand chosen ones.</summary>
     /// <returns>The hash: FNV-1a.</returns>
-    public override int GetHashCode()
-    {
-        var hash = 2166136261;
-        foreach (var letter in Name.AsSpan())
-        {
-            hash = unchecked((hash ^ letter) * 16777619);
-        }
-
-        return unchecked((int)hash);
-    }
+    public override int GetHashCode() => name?.Hash ?? 0;
 }

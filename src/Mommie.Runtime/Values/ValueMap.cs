@@ -1,4 +1,5 @@
 using System.Collections;
+using System.ComponentModel;
 using System.Runtime.CompilerServices;
 using Mommie.Runtime.Sharing;
 
@@ -74,13 +75,26 @@ public sealed class ValueMap<TKey, TValue>
     public TValue GetValueOrDefault(TKey key, TValue defaultValue) =>
         Find(key) is { IsSome: true } found ? found.Value : defaultValue;
 
+    /// <summary><c>EXISTS k IN DOMAIN(m) : c</c>, where the condition is also given <c>m[k]</c>.</summary>
+    /// <param name="condition">The condition, on a key and its value.</param>
+    /// <returns>Whether some entry satisfies it.</returns>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool AnyEntry(Func<TKey, TValue, bool> condition) => Finds(condition, true);
+
+    /// <summary><c>FORALL k IN DOMAIN(m) : c</c>, where the condition is also given <c>m[k]</c>.</summary>
+    /// <param name="condition">The condition, on a key and its value.</param>
+    /// <returns>Whether every entry satisfies it.</returns>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public bool AllEntries(Func<TKey, TValue, bool> condition) => !Finds(condition, false);
+
     /// <summary>The map after <c>m[k] &lt;- v</c>.</summary>
     /// <param name="key">The key, new or not.</param>
     /// <param name="value">Its new value.</param>
     /// <returns>The changed map.</returns>
     public ValueMap<TKey, TValue> Set(TKey key, TValue value)
     {
-        var extended = keys.With(key, out var position);
+        var position = keys.IndexOf(key);
+        var extended = position < 0 ? keys.With(key, out position) : keys;
         var isNew = position == values.Count || !values[position].IsSome;
         return new(extended, values.Set(position, Option.Some(value)), isNew ? Count + 1 : Count);
     }
@@ -184,17 +198,38 @@ public sealed class ValueMap<TKey, TValue>
         return builder.ToMap();
     }
 
-    /// <summary>The keys whose values differ in an earlier version of the map; null if it has gained keys or was built anew.</summary>
-    internal List<TKey>? ChangedKeys(ValueMap<TKey, TValue> earlier)
+    /// <summary>Adds the positions whose values differ in an earlier version of the map.</summary>
+    /// <returns>False if that is not known, because the map has gained keys or was built anew.</returns>
+    internal bool TryAddChanges(ValueMap<TKey, TValue> earlier, List<int> positions)
     {
         if (!ReferenceEquals(keys, earlier.keys))
         {
-            return null;
+            return false;
         }
 
-        var places = new List<int>();
-        values.AddDifferences(earlier.values, places);
-        return places.ConvertAll(place => keys.Members[place]);
+        values.AddDifferences(earlier.values, positions);
+        return true;
+    }
+
+    internal TKey KeyAt(int position) => keys.MemberAt(position);
+
+    private bool Finds(Func<TKey, TValue, bool> condition, bool outcome)
+    {
+        ArgumentNullException.ThrowIfNull(condition);
+        var all = keys.Members;
+        for (var position = 0; position < all.Length; )
+        {
+            foreach (var value in values.RunAt(position))
+            {
+                var key = all[position++];
+                if (value.IsSome && condition(key, value.Value) == outcome)
+                {
+                    return true;
+                }
+            }
+        }
+
+        return false;
     }
 
     private Option<TValue> Find(TKey key)

@@ -1,4 +1,5 @@
 using System.Collections;
+using System.ComponentModel;
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using Mommie.Runtime.Sharing;
@@ -35,6 +36,19 @@ public sealed class ValueSeq<T> : IReadOnlyCollection<T>, IEquatable<ValueSeq<T>
 
     /// <summary><c>DOMAIN(s)</c>: the indices, <c>0 .. LEN(s) - 1</c>.</summary>
     public ValueSet<long> Domain => Integers.Range(0, Size - 1);
+
+    /// <summary>The members of <see cref="Domain"/> in their order, without building the set.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public IEnumerable<long> Indices
+    {
+        get
+        {
+            for (var i = 0L; i < Count; i++)
+            {
+                yield return i;
+            }
+        }
+    }
 
     /// <summary>The items, without an enumerator.</summary>
     internal ReadOnlySpan<T> Items => items.AsSpan(0, Count);

@@ -1,4 +1,5 @@
 using System.Collections;
+using System.ComponentModel;
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using Mommie.Runtime.Sharing;
@@ -51,6 +52,24 @@ public sealed class ValueSet<T> : IReadOnlyCollection<T>, IEquatable<ValueSet<T>
     /// <returns>Whether it is a member.</returns>
     public bool Contains(T item) => parts.IndexOf(item) >= 0;
 
+    /// <summary><c>EXISTS x IN S : c</c>, evaluated in the order of the members.</summary>
+    /// <param name="condition">The condition.</param>
+    /// <returns>Whether some member satisfies it.</returns>
+    public bool Any(Func<T, bool> condition) => Finds(condition, true);
+
+    /// <summary><c>FORALL x IN S : c</c>, evaluated in the order of the members.</summary>
+    /// <param name="condition">The condition.</param>
+    /// <returns>Whether every member satisfies it.</returns>
+    public bool All(Func<T, bool> condition) => !Finds(condition, false);
+
+    /// <summary>The member at an index of the order of enumeration: <c>ORDER(R)[i]</c> for the set of a role.</summary>
+    /// <param name="index">The index, from 0.</param>
+    /// <returns>The member.</returns>
+    /// <exception cref="SpecificationException">There is no such index.</exception>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public T MemberAt(long index) =>
+        parts.Removed is null && (ulong)index < (ulong)parts.Length ? parts.Items[index] : InOrder()[index];
+
     /// <summary>The set with one more member.</summary>
     /// <param name="item">The new member.</param>
     /// <returns>This set where the member is already in it, otherwise a new one.</returns>
@@ -83,30 +102,8 @@ public sealed class ValueSet<T> : IReadOnlyCollection<T>, IEquatable<ValueSet<T>
     /// <summary><c>S SUBSETEQ T</c>.</summary>
     /// <param name="other">The other set.</param>
     /// <returns>Whether every member is in the other set.</returns>
-    public bool IsSubsetOf(ValueSet<T> other)
-    {
-        if (Count > other.Count)
-        {
-            return false;
-        }
-
-        // Most often asked of two sets of principals that were listed alike.
-        var members = Members;
-        if (other.parts.Removed is null && members.SequenceEqual(other.Members, null))
-        {
-            return true;
-        }
-
-        foreach (var member in members)
-        {
-            if (!other.Contains(member))
-            {
-                return false;
-            }
-        }
-
-        return true;
-    }
+    public bool IsSubsetOf(ValueSet<T> other) =>
+        ReferenceEquals(this, other) || (Count <= other.Count && HasOnlyMembersOf(other));
 
     /// <summary>Whether the sets have the same members.</summary>
     /// <param name="other">The other set.</param>
@@ -200,6 +197,40 @@ public sealed class ValueSet<T> : IReadOnlyCollection<T>, IEquatable<ValueSet<T>
         return Or(builder.Parts);
     }
 
+    // Most often asked of two sets of principals that were listed alike.
+    private bool HasOnlyMembersOf(ValueSet<T> other)
+    {
+        var (mine, theirs) = (parts.Items, other.parts.Items);
+        var alike = other.parts.Removed is null ? other.parts.Length : 0;
+        for (var i = 0; i < parts.Length; i++)
+        {
+            if (
+                !(i < alike && SetParts<T>.AreEqual(mine[i], theirs[i]))
+                && !Positions.Contains(parts.Removed, i)
+                && !other.Contains(mine[i])
+            )
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    private bool Finds(Func<T, bool> condition, bool outcome)
+    {
+        ArgumentNullException.ThrowIfNull(condition);
+        for (var i = 0; i < parts.Length; i++)
+        {
+            if (!Positions.Contains(parts.Removed, i) && condition(parts.Items[i]) == outcome)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
     // Where there is an index, the removed members stay in it, and the version says which they are. A set of which less than
     // half is left is made anew.
     private ValueSet<T> Without(ReadOnlySpan<T> items)
@@ -263,6 +294,12 @@ public static class ValueSet
     /// <returns>The set.</returns>
     public static ValueSet<T> Of<T>(params T[] members)
         where T : notnull => ValueSet<T>.Empty.With(members);
+
+    /// <summary>The set of one principal; the same object each time.</summary>
+    /// <param name="member">The principal.</param>
+    /// <returns>The set.</returns>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static ValueSet<Principal> Singleton(Principal member) => member.Singleton;
 
     /// <summary>The set of the given members, for collection expressions: <c>ValueSet&lt;long&gt; s = [1, 2];</c>.</summary>
     /// <typeparam name="T">The type of the members.</typeparam>

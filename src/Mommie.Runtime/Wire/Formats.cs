@@ -22,6 +22,15 @@ public static class Formats
     /// <returns>The format.</returns>
     public static Format<Principal> Principal(ValueSet<Principal> members) => new PrincipalFormat(members);
 
+    /// <summary>For generated code: a RECORD of simple fields that is published by itself and also inside others.</summary>
+    /// <typeparam name="T">The type of the records.</typeparam>
+    /// <param name="recordType">The number of the type.</param>
+    /// <param name="plain">How its records are written.</param>
+    /// <returns>The same format, with which a node reuses the records that it holds and their bytes.</returns>
+    [System.ComponentModel.EditorBrowsable(System.ComponentModel.EditorBrowsableState.Never)]
+    public static Format<T> Interned<T>(int recordType, Format<T> plain)
+        where T : class => new InternedFormat<T>(recordType, plain);
+
     /// <summary>An ENUM.</summary>
     /// <typeparam name="T">The emitted type.</typeparam>
     /// <returns>The format.</returns>

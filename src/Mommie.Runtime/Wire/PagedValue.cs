@@ -11,6 +11,9 @@ public sealed class PagedValue : IEquatable<PagedValue>
     /// <summary>The largest number of pages.</summary>
     public const int MaxPages = 1 << 22;
 
+    // Up to this length it is cheaper to compare and hash the bytes than to compute the Merkle root.
+    private const int LongestShort = 1024;
+
     private readonly Page[] pages;
     private IChunk? tree;
 
@@ -39,17 +42,46 @@ public sealed class PagedValue : IEquatable<PagedValue>
 
     internal IChunk Tree => tree ??= MerkleTree.Build(pages);
 
+    private bool IsShort => Length + pages.Length <= LongestShort;
+
     /// <inheritdoc/>
     public bool Equals(PagedValue? other) =>
-        ReferenceEquals(this, other) || (other is not null && Length == other.Length && Tree.Id == other.Tree.Id);
+        ReferenceEquals(this, other)
+        || (other is not null && Length == other.Length && (IsShort ? HasPagesOf(other) : Tree.Id == other.Tree.Id));
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as PagedValue);
 
     /// <inheritdoc/>
-    public override int GetHashCode() => Tree.Id.GetHashCode();
+    public override int GetHashCode()
+    {
+        if (!IsShort)
+        {
+            return Tree.Id.GetHashCode();
+        }
+
+        var hash = default(HashCode);
+        foreach (var page in pages)
+        {
+            hash.Add(page.Bytes.Length);
+            hash.AddBytes(page.Bytes.Span);
+        }
+
+        return hash.ToHashCode();
+    }
 
     /// <summary>The root in hexadecimal.</summary>
     /// <returns>64 digits.</returns>
     public override string ToString() => Tree.Id.ToString();
+
+    private bool HasPagesOf(PagedValue other)
+    {
+        var isSame = pages.Length == other.pages.Length;
+        for (var i = 0; isSame && i < pages.Length; i++)
+        {
+            isSame = pages[i].Bytes.Span.SequenceEqual(other.pages[i].Bytes.Span);
+        }
+
+        return isSame;
+    }
 }

@@ -5,7 +5,6 @@ public sealed class PrincipalTable
 {
     private readonly Dictionary<Principal, int> numbers = [];
     private readonly Principal[] principals;
-    private ValueSet<Principal>?[]? singletons;
 
     /// <summary>Numbers the principals in the order given.</summary>
     /// <param name="principals">Every principal of the system, each once.</param>
@@ -30,10 +29,4 @@ public sealed class PrincipalTable
     /// <param name="number">Its number.</param>
     /// <returns>Whether it is in the table.</returns>
     public bool TryGetNumber(Principal principal, out int number) => numbers.TryGetValue(principal, out number);
-
-    /// <summary>An equal set; the same object each time where it has one member, as the verifiers of an answer have.</summary>
-    internal ValueSet<Principal> Shared(ValueSet<Principal> set) =>
-        set.Count == 1 && TryGetNumber(set.Members[0], out var number)
-            ? (singletons ??= new ValueSet<Principal>[Count])[number] ??= set
-            : set;
 }

@@ -39,6 +39,9 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, PrincipalTable principals
     /// <summary>Whether the node itself has stored the bytes, perhaps under an older version of its application.</summary>
     internal bool IsStored { get; init; }
 
+    /// <summary>Records that need not be decoded again.</summary>
+    internal IInternedRecords? Interned { get; init; }
+
     /// <summary>Says what is wrong with the bytes.</summary>
     /// <param name="what">What would have been right: <c>TRUE or FALSE as 1 or 0</c>.</param>
     /// <param name="position">Where; the first byte not read yet where it is left out.</param>

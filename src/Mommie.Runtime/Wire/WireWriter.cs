@@ -35,6 +35,9 @@ public sealed class WireWriter(PrincipalTable principals)
     /// <summary>How many bytes this writer holds at most. A snapshot may exceed <see cref="MaxLength"/>.</summary>
     internal int Limit { get; init; } = MaxLength;
 
+    /// <summary>Records that need not be encoded again.</summary>
+    internal IInternedRecords? Interned { get; init; }
+
     /// <summary>Begins anew with no bytes.</summary>
     public void Reset()
     {

@@ -140,6 +140,61 @@ let private recordMembers (cx: Context) (name: string) (fields: CsExpr list) =
         )
     ]
 
+/// The keyed hash of a record's fields. `HashCode.Combine` takes eight values at most.
+let rec private combined (hashes: CsExpr list) : CsExpr =
+    if hashes.Length <= 8 then
+        Invoke(Word "global::System.HashCode.Combine", [], hashes)
+    else
+        hashes |> List.chunkBySize 8 |> List.map combined |> combined
+
+let private hashOf (cx: Context) (record: string) (f: Binder) : CsExpr =
+    let name = cx.FieldName(record, f.Name)
+
+    match f.Type with
+    | TInt -> Invoke(Word "global::Mommie.Runtime.Integers.Hash", [], [ Word name ])
+    | t when isReference t -> Word $"{name}?.GetHashCode() ?? 0"
+    | _ -> Word $"{name}.GetHashCode()"
+
+/// Equality with a cached hash, for the records that a running node looks up again and again. A copy starts without the hash.
+let private equalityMembers (cx: Context) (typ: string) (record: string) (fields: Binder list) : CsMember list =
+    if not cx.Runs || fields.IsEmpty then
+        []
+    else
+        let names = fields |> List.map (fun f -> cx.FieldName(record, f.Name))
+        let hash = cx.Members(record).Get("own hash", "hash")
+
+        let areEqual =
+            (Word "other is not null", names)
+            ||> List.fold (fun others name -> Infix("&&", others, Infix("==", Word name, Member(Word "other", name))))
+
+        [
+            Plain([], $"private int {hash};")
+            Method(
+                [],
+                $"private {typ}({typ} original)",
+                [
+                    for name in names -> CsStatement.Assign(Word name, Member(Word "original", name))
+                ]
+            )
+            Arrow(
+                [ "<inheritdoc/>" ],
+                $"public bool Equals({typ}? other)",
+                Infix("||", Word "ReferenceEquals(this, other)", areEqual)
+            )
+            Method(
+                [ "<inheritdoc/>" ],
+                "public override int GetHashCode()",
+                [
+                    CsStatement.If(
+                        Word $"{hash} == 0",
+                        [ CsStatement.Assign(Word hash, combined (List.map (hashOf cx record) fields)) ],
+                        []
+                    )
+                    Return(Word hash)
+                ]
+            )
+        ]
+
 let private recordDeclaration (cx: Context) (r: Record) =
     let fields =
         r.Fields |> List.map (fun f -> cx.Type f.Type, cx.FieldName(r.Name, f.Name))
@@ -155,7 +210,9 @@ let private recordDeclaration (cx: Context) (r: Record) =
                |> String.concat ", ")
             + ") : "
             + cx.Runtime "IRecord"
-        Members = recordMembers cx r.Name (fields |> List.map (snd >> Word))
+        Members =
+            recordMembers cx r.Name (fields |> List.map (snd >> Word))
+            @ equalityMembers cx (cx.TypeName r.Name) r.Name r.Fields
     }
 
 let private partDeclaration (cx: Context) (record: string, names: string list) =
@@ -187,6 +244,7 @@ let private partDeclaration (cx: Context) (record: string, names: string list) =
             + cx.Runtime "IRecord"
         Members =
             recordMembers cx record (fields |> List.map (snd >> Word))
+            @ equalityMembers cx name record (all |> List.filter (fun f -> List.contains f.Name names))
             @ [
                 Method(
                     simple "The part of a whole record.",

@@ -45,6 +45,24 @@ let private elementOf t =
     | TMap(k, _) -> k
     | t -> t
 
+/// The name under which an environment has `map[key]`, inside a quantifier that enumerates the map's entries.
+let private entryName (map: string) (key: string) : string = map + "[" + key + "]"
+
+/// The map variable whose keys a generator enumerates, if `body` reads the values of those keys.
+let private entriesRead (g: Generator) (body: Expr) : (string * Expr) option =
+    match g.Source.Node with
+    | BuiltinCall(Builtin.Domain, [ { Node = Variable name; Type = TMap _ } as map ]) ->
+        let isEntry (e: Expr) : bool =
+            match e.Node with
+            | MapAt({ Node = Variable m }, { Node = Local k }) -> m = name && k = g.Binder.Name
+            | _ -> false
+
+        if Mommie.Core.Model.Walk.exists isEntry body then
+            Some(name, map)
+        else
+            None
+    | _ -> None
+
 /// The expression as one of the type `wanted`, which is its own type up to `anything`.
 let rec translate (env: Env) (wanted: Type) (e: Expr) : CsExpr =
     let cx = env.Context
@@ -129,18 +147,7 @@ let rec translate (env: Env) (wanted: Type) (e: Expr) : CsExpr =
     | Unary(UnaryOp.Negate, a) when isConstant a -> generic "Integers" [] "Subtract" [ Word "0L"; sub a ]
     | Unary(UnaryOp.Negate, a) -> Prefix("-", sub a)
     | Binary(op, a, b) -> binary env own op a b
-    | Quantified(q, generators, body) ->
-        let word =
-            match q with
-            | Quantifier.Forall -> "All"
-            | Quantifier.Exists -> "Any"
-
-        let rec quantify generators =
-            match generators with
-            | [] -> sub body
-            | g :: rest -> call (sub g.Source) word [ Lambda([ cx.Local g.Binder.Name ], quantify rest) ]
-
-        quantify generators
+    | Quantified(q, generators, body) -> quantified env q generators body
     | Choose(g, body) ->
         convert
             env
@@ -162,6 +169,8 @@ let rec translate (env: Env) (wanted: Type) (e: Expr) : CsExpr =
     | LeadsTo _ -> cx.Unsupported(e.Span, "LEADSTO")
     | Field(target, field, _) -> fieldOf env target field
     | TupleItem(a, n) -> convert env e.Type own (Member(sub a, "Item" + string n))
+    | MapAt({ Node = Variable m }, { Node = Local k }) when env.Names.ContainsKey(entryName m k) ->
+        translate env wanted { e with Node = Local(entryName m k) }
     | MapAt(m, k) ->
         let keys =
             match m.Type with
@@ -169,6 +178,10 @@ let rec translate (env: Env) (wanted: Type) (e: Expr) : CsExpr =
             | t -> t
 
         convert env e.Type own (CsExpr.Index(sub m, translate env keys k))
+    | SeqAt({
+                Node = BuiltinCall(Builtin.Order, [ { Node = RoleSet _ } as role ])
+            },
+            i) when env.Runs -> call (sub role) "MemberAt" [ sub i ]
     | SeqAt(s, i) -> convert env e.Type own (CsExpr.Index(sub s, sub i))
     | With(a, fields) ->
         match a.Type with
@@ -186,6 +199,8 @@ let rec translate (env: Env) (wanted: Type) (e: Expr) : CsExpr =
         | TTuple types when types.Length = items.Length -> TupleValue(List.map2 (translate env) types items)
         | _ -> TupleValue(List.map sub items)
     | SetLiteral [] -> empty ()
+    | SetLiteral [ one ] when env.Runs && cx.Type(elementOf own) = cx.Type TPrincipal ->
+        generic "ValueSet" [] "Singleton" [ translate env (elementOf own) one ]
     | SetLiteral items -> generic "ValueSet" [ elementOf own ] "Of" (items |> List.map (translate env (elementOf own)))
     | SeqLiteral [] -> empty ()
     | SeqLiteral items -> generic "ValueSeq" [ elementOf own ] "Of" (items |> List.map (translate env (elementOf own)))
@@ -223,6 +238,35 @@ let rec translate (env: Env) (wanted: Type) (e: Expr) : CsExpr =
                 }
                 p
         | None -> cx.Unsupported(p.Span, "PUBLISHED")
+
+/// What a generator enumerates. A running node builds no set of a sequence's indices.
+and private enumerated (env: Env) (g: Generator) : CsExpr =
+    match g.Source.Node with
+    | BuiltinCall(Builtin.Domain, [ { Type = TSeq _ } as s ]) when env.Runs -> Member(translate env s.Type s, "Indices")
+    | _ -> translate env g.Source.Type g.Source
+
+/// FORALL or EXISTS. A running node enumerates a map's entries rather than looking up each of its keys.
+and private quantified (env: Env) (q: Quantifier) (generators: Generator list) (body: Expr) : CsExpr =
+    let overMembers, overEntries =
+        match q with
+        | Quantifier.Forall -> "All", "AllEntries"
+        | Quantifier.Exists -> "Any", "AnyEntry"
+
+    match generators with
+    | [] -> translate env body.Type body
+    | g :: rest ->
+        match entriesRead g body with
+        | Some(name, map) when env.Runs ->
+            let source = translate env map.Type map
+            let key = env.Context.Local g.Binder.Name
+            let value = env.Context.Fresh(g.Binder.Name + "Value", 0)
+            let inner = bind (entryName name g.Binder.Name) (Value(Word value)) env
+            call source overEntries [ Lambda([ key; value ], quantified inner q rest body) ]
+        | _ ->
+            call
+                (enumerated env g)
+                overMembers
+                [ Lambda([ env.Context.Local g.Binder.Name ], quantified env q rest body) ]
 
 /// The arguments of an EXTERN.
 and arguments env name (args: Expr list) =
@@ -264,6 +308,10 @@ and private builtin env own (e: Expr) b (args: Expr list) =
     match b, args with
     | Builtin.Count, [ s ]
     | Builtin.Len, [ s ] -> Member(sub s, "Size")
+    | Builtin.Min, [ { Node = SetLiteral [ x; y ] } ] when env.Runs ->
+        integers "Min" [ translate env TInt x; translate env TInt y ]
+    | Builtin.Max, [ { Node = SetLiteral [ x; y ] } ] when env.Runs ->
+        integers "Max" [ translate env TInt x; translate env TInt y ]
     | Builtin.Min, [ s ] -> integers "Min" [ sub s ]
     | Builtin.Max, [ s ] -> integers "Max" [ sub s ]
     | Builtin.Append, [ s; x ] -> call (translate env own s) "Append" [ translate env (elementOf own) x ]
@@ -350,15 +398,14 @@ and private binary env own op (a: Expr) (b: Expr) =
     | BinaryOp.Intersect
     | BinaryOp.Minus ->
         let both = join own both
-        let left, right = translate env both a, translate env both b
+        let left = translate env both a
 
-        let name =
-            match op with
-            | BinaryOp.Union -> "Union"
-            | BinaryOp.Intersect -> "Intersect"
-            | _ -> "Minus"
-
-        call left name [ right ]
+        match op, b.Node with
+        | BinaryOp.Union, SetLiteral [ one ] when env.Runs -> call left "Add" [ translate env (elementOf both) one ]
+        | BinaryOp.Minus, SetLiteral [ one ] when env.Runs -> call left "Remove" [ translate env (elementOf both) one ]
+        | BinaryOp.Union, _ -> call left "Union" [ translate env both b ]
+        | BinaryOp.Intersect, _ -> call left "Intersect" [ translate env both b ]
+        | _ -> call left "Minus" [ translate env both b ]
     | BinaryOp.Range -> call (Word(cx.Runtime "Integers")) "Range" [ sub a; sub b ]
     | BinaryOp.Add -> arithmetic "Add"
     | BinaryOp.Subtract -> arithmetic "Subtract"
@@ -373,7 +420,7 @@ and qualifiers (env: Env) (qs: Qualifier list) : CsClause list * Env =
     (([], env), qs)
     ||> List.fold (fun (clauses, env) q ->
         match q with
-        | Generate g -> clauses @ [ From(cx.Local g.Binder.Name, translate env g.Source.Type g.Source) ], env
+        | Generate g -> clauses @ [ From(cx.Local g.Binder.Name, enumerated env g) ], env
         | Condition c -> clauses @ [ CsClause.Where(translate env TBool c) ], env
         | FromKnown p ->
             let found, inner = knownClauses env p

@@ -17,6 +17,7 @@ let private translate (env: Env) wanted e = env.Translate env wanted e
 let asPrincipals env (e: Expr) =
     match e.Type with
     | TSet _ -> translate env (TSet TPrincipal) e
+    | _ when env.Runs -> call (Word(env.Context.Runtime "ValueSet")) "Singleton" [ translate env e.Type e ]
     | _ ->
         Invoke(
             Member(Word(env.Context.Runtime "ValueSet"), "Of"),
@@ -231,6 +232,9 @@ let known (env: Env) (p: Pattern) : CsExpr =
         Invoke(Member(env.Knowledge, "KnownQuorum"), [ record; part ], [ saidLambda env p; take; count ])
 
     match p.Issuer with
+    | AnyIssuer
+    | ThePrincipal _
+    | OneOf _ when env.Runs -> Invoke(Member(env.Knowledge, "IsKnown"), [ record ], [ saidLambda env p ])
     | AnyIssuer
     | ThePrincipal _
     | OneOf _ -> call (Invoke(Member(env.Knowledge, "Known"), [ record ], [ saidLambda env p ])) "Any" []

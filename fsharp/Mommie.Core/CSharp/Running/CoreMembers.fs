@@ -351,29 +351,26 @@ let startup (cx: Context) (n: Node) (here: Env) (start: CsStatement list) : CsMe
         Method([ "<inheritdoc/>" ], "protected override void Begin()", [ Checked start ])
     ]
 
-/// `Save` and `Undo`, and the property `saved`, which holds the variables as they were before a firing.
-let rollback (cx: Context) (n: Node) (saved: string) : CsMember list =
-    let state = cx.StateType n.Role
-    let variables = Bodies.variables n
+/// `Save` and `Undo`, and the fields that hold the variables as they were before a firing.
+let rollback (cx: Context) (n: Node) : CsMember list =
+    let variables: (Variable * string * string) list =
+        Bodies.variables n
+        |> List.map (fun v ->
+            v, cx.VariableName(n.Role, v.Name), cx.OwnName(n.Role, "saved " + v.Name, "saved" + Names.pascal v.Name))
 
     [
-        Plain(
+        Method(
             [ "<inheritdoc/>" ],
-            "protected override void Save() => "
-            + saved
-            + " = "
-            + Printer.printExpr 0 (cx.Helper state)
-            + ".Of(this);"
+            "protected override void Save()",
+            [ for _, name, saved in variables -> Assign(Word saved, Word name) ]
         )
         Method(
             [ "<inheritdoc/>" ],
             "protected override void Undo()",
-            variables
-            |> List.map (fun v ->
-                let name = cx.VariableName(n.Role, v.Name)
-                Assign(Word name, Member(Word(saved + "!"), name)))
+            [ for _, name, saved in variables -> Assign(Word name, Word saved) ]
         )
-        Plain([], "private " + state + "? " + saved + " { get; set; }")
+        for v, _, saved in variables do
+            Plain([], $"private {Printer.printType (cx.Type v.Type)} {saved} = default!;")
     ]
 
 /// The method that handles an arrival.

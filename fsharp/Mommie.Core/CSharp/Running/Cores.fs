@@ -126,7 +126,6 @@ let internal declarations
         |> List.map (fun t -> matchClass cx n store env rules (isByHand t) t)
 
     let arrivals, starters = triggers cx n store here
-    let saved = cx.OwnName(n.Role, "saved", "Saved")
     let layout = layoutOf cx n store arrivals
 
     let constructor =
@@ -153,7 +152,7 @@ let internal declarations
         ]
         @ CoreMembers.filters cx n layout
         @ CoreMembers.startup cx n here (init @ starters)
-        @ CoreMembers.rollback cx n saved
+        @ CoreMembers.rollback cx n
         @ List.map (CoreMembers.arrivalHandler cx n) arrivals
 
     {

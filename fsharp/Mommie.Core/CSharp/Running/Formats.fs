@@ -307,6 +307,28 @@ let private recordFormat (cx: Context) (later: Set<string>) (r: Record) : CsDecl
                    ])
     }
 
+/// Makes the format of a record. Nodes intern one of simple fields that is published both by itself and inside others.
+let private makeFormat (cx: Context) (r: Record) : CsExpr =
+    let p = cx.Program
+
+    let plain =
+        New(Named(cx.FormatName r.Name, []), (if usesOwn r then [ Word "this" ] else []))
+
+    let isNested =
+        p.Records
+        |> List.collect _.Fields
+        |> List.exists (fun f -> List.contains r.Name (recordsIn f.Type))
+
+    let isPublished () : bool =
+        Mommie.Core.Semantics.Publications.ofProgram p
+        |> List.exists (fun publication -> publication.Publish.RecordType = r.Name)
+
+    if isNested && r.Fields |> List.forall (fun f -> isSimple f.Type) && isPublished () then
+        let number = p.Records |> List.findIndex (fun other -> other.Name = r.Name)
+        Invoke(Word(cx.Runtime "Formats" + ".Interned"), [], [ Word(string number); plain ])
+    else
+        plain
+
 /// The formats of a program, and the interface that the application implements for opaque types.
 let declarations (cx: Context) : CsDeclaration list =
     let p = cx.Program
@@ -413,12 +435,7 @@ let declarations (cx: Context) : CsDeclaration list =
                                    Word(nameOf cx e.Name),
                                    Invoke(Word(cx.Runtime "Formats" + ".Enum"), [ cx.Type(TEnum e.Name) ], [])
                                )))
-                        @ (records
-                           |> List.map (fun r ->
-                               Assign(
-                                   Word(nameOf cx r.Name),
-                                   New(Named(cx.FormatName r.Name, []), (if usesOwn r then [ Word "this" ] else []))
-                               )))
+                        @ (records |> List.map (fun r -> Assign(Word(nameOf cx r.Name), makeFormat cx r)))
                         @ [
                             Assign(
                                 Word "Constants",

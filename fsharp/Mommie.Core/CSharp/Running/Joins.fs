@@ -182,7 +182,7 @@ let arrival
                 | [] -> store.SourceOf(env, e)
                 | [ t, key, from, value ] ->
                     let index = store.Index(env, e, t, key env (Word "each"))
-                    CsExpr.Index(Word index, value env (Word(holderOf byName[from])))
+                    call (Word index) "Find" [ value env (Word(holderOf byName[from])) ]
                 | several ->
                     let types = several |> List.map (fun (t, _, _, _) -> t)
                     let keys = several |> List.map (fun (_, key, _, _) -> key env (Word "each"))
@@ -192,7 +192,7 @@ let arrival
                         |> List.map (fun (_, _, from, value) -> value env (Word(holderOf byName[from])))
 
                     let index = store.Index(env, e, TTuple types, TupleValue keys)
-                    CsExpr.Index(Word index, TupleValue values)
+                    call (Word index) "Find" [ TupleValue values ]
 
             [
                 ForEach(

@@ -90,6 +90,23 @@ let private quorumValue (cx: Context) (p: Pattern) (quorum: string) (recordOf: s
         b, call (Word quorum) "Map" [ Lambda([ recordOf ], Member(Word recordOf, cx.FieldName(p.Record, f.Name))) ]
     | None -> b, Member(Word quorum, "Issuers")
 
+/// The arguments of `Has` for a pattern that asks each statement only about its verifiers and fixed auditors: it needs no lambda.
+let private audience (env: Env) (p: Pattern) : CsExpr list option =
+    let mustVerify = Word(if p.Verifier = VerifierMe then "true" else "false")
+
+    let asksFields =
+        p.Fields
+        |> List.exists (function
+            | MultivalentSame _ -> true
+            | _ -> false)
+
+    match p.Auditor with
+    | _ when asksFields || not p.Where.IsEmpty -> None
+    | NoAuditor -> Some [ mustVerify; Member(TypeWord(env.Context.Type(TSet TPrincipal)), "Empty") ]
+    | AllAuditors({ Node = RoleSet _ | Me } as auditors) -> Some [ mustVerify; Patterns.asPrincipals env auditors ]
+    | AllAuditors _
+    | UniversallyAuditable -> None
+
 let private ofQuorum (cx: Context) (env: Env) (n: Node) (e: Element) (p: Pattern) : Step list =
     let holder = Word e.Name
 
@@ -135,8 +152,11 @@ let private ofQuorum (cx: Context) (env: Env) (n: Node) (e: Element) (p: Pattern
     let accepts = Patterns.saidLambda env each
     let size = translate env TInt count
 
+    let has =
+        call holder "Has" (size :: issuers :: defaultArg (audience env each) [ accepts ])
+
     let enough =
-        { step n [ e.Name ] asked (Condition(call holder "Has" [ size; issuers; accepts ])) with
+        { step n [ e.Name ] asked (Condition has) with
             Needs = needs
         }
 

@@ -40,7 +40,7 @@ public abstract partial class NodeCore
     public void Consider(Match match)
     {
         ArgumentNullException.ThrowIfNull(match);
-        if (match.Transition.IsDelayed)
+        if (match.IsDelayed)
         {
             delayed.Add(match);
         }
@@ -72,6 +72,15 @@ public abstract partial class NodeCore
     }
 
     internal void HasChanged(Waiting waiting) => changes.Add(waiting);
+
+    // A match may wait at several places: the ticket tells whether it was woken at another one since.
+    internal void Wake(Place place)
+    {
+        if (place.Match.Ticket == place.Ticket)
+        {
+            Consider(place.Match);
+        }
+    }
 
     internal void Queue(Match match)
     {

@@ -62,8 +62,8 @@ public abstract partial class NodeCore
         IReadOnlyList<WireStatement> citing
     ) => effects.Publish(table, statement, record, citing);
 
-    internal void Retire<TRecord>(List<Held<TRecord>> statements, Action<Held<TRecord>> remove)
-        where TRecord : class, IRecord => effects.Retire(statements, remove);
+    internal void Retire(StatementTable table, MatchElement held, WireStatement statement) =>
+        effects.Retire(table, held, statement);
 
     /// <summary>An OUTPUT of a body.</summary>
     /// <param name="output">Its name.</param>

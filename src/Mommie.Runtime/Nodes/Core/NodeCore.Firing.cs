@@ -80,7 +80,7 @@ public abstract partial class NodeCore
             match.SkipChosen();
         }
 
-        transition.ClearSkipped();
+        transition.EndTurn();
         if (hasFired)
         {
             // Other instances may be enabled by the same statements.

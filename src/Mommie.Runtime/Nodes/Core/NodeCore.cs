@@ -11,7 +11,7 @@ namespace Mommie.Runtime.Nodes;
 /// so that the same calls, statements and times give the same run.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public abstract partial class NodeCore : INodeCore, INode, IKnowledge
+public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInternedRecords
 {
     /// <summary>How many choices of issuers and records are tried for one quorum before the others are left out.</summary>
     public const int MaxChoices = 10_000;
@@ -41,7 +41,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge
         Setting = setting;
         durations = setting.Durations;
         Principals = new(setting.Principals);
-        writer = new(Principals);
+        writer = new(Principals) { Interned = this };
     }
 
     /// <inheritdoc/>
@@ -165,6 +165,20 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge
     /// <inheritdoc/>
     public IEnumerable<Statement> Statements(Type recordType) =>
         tables.TryGetValue(recordType, out var table) ? table.Statements : [];
+
+    object? IInternedRecords.FindAtStart(int recordType, ReadOnlySpan<byte> bytes, out int length)
+    {
+        length = 0;
+        return TableOf(recordType)?.FindAtStart(bytes, out length);
+    }
+
+    ReadOnlySpan<byte> IInternedRecords.EncodingOf(int recordType, object record) =>
+        TableOf(recordType) is { Count: > 0 } table && table.FindSource(record) is { } source
+            ? source.Record.Span
+            : default;
+
+    internal bool Satisfies<TRecord>(Func<Said<TRecord>, bool> condition, Held<TRecord> held)
+        where TRecord : class, IRecord => Satisfies(condition, held.Said);
 
     /// <summary>A value that may be missing, as a condition on one statement: then it is not satisfied.</summary>
     internal bool Satisfies<TRecord>(Func<Said<TRecord>, bool> condition, Said<TRecord> said)

@@ -34,7 +34,7 @@ public sealed class CallQueue(NodeCore core)
     {
         if (waiting.First?.Value is { } first)
         {
-            first.ChargedJoins = null;
+            first.ChargedJoins = default;
             Opened?.Invoke(first);
         }
     }
@@ -79,13 +79,15 @@ public sealed class PendingCall : MatchElement
     }
 
     /// <summary>Whether a transition has taken it, or it was taken back.</summary>
-    public bool IsTaken { get; internal set; }
+    public bool IsTaken
+    {
+        get => IsGone;
+        internal set => IsGone = value;
+    }
 
     internal NodeCall Call { get; }
 
     internal IReadOnlyList<object> Arguments { get; set; }
-
-    internal override bool IsGone => IsTaken;
 
     /// <summary>An argument.</summary>
     /// <typeparam name="T">Its type.</typeparam>

@@ -1,10 +1,21 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+
 namespace Mommie.Runtime.Nodes.Matching;
 
 /// <summary>What a body does to others: it happens when the body has come to its end, in its order, or not at all.</summary>
 /// <param name="host">What carries out the effects.</param>
 internal sealed class Effects(INodeHost host)
 {
-    private readonly List<Action> actions = [];
+    private readonly List<Effect> pending = [];
+
+    private enum Kind
+    {
+        Publish,
+        Retire,
+        Emit,
+        Run,
+    }
 
     /// <summary>What was published, where somebody watches.</summary>
     internal List<Statement>? Published { get; private set; }
@@ -14,12 +25,12 @@ internal sealed class Effects(INodeHost host)
 
     internal void Begin(bool isWatched)
     {
-        actions.Clear();
+        pending.Clear();
         Published = isWatched ? [] : null;
         Outputs = isWatched ? [] : null;
     }
 
-    internal void Add(Action action) => actions.Add(action);
+    internal void Add(Action action) => pending.Add(new(Kind.Run, action));
 
     internal void Publish(
         StatementTable table,
@@ -29,30 +40,17 @@ internal sealed class Effects(INodeHost host)
     )
     {
         Published?.Add(new(statement.Issuer, statement.Verifiers, statement.Auditors, record));
-        actions.Add(() =>
-        {
-            // What a node says to itself it holds before anything else fires.
-            table.TakeOwn(statement, record);
-            host.Publish(statement, citing);
-        });
+        pending.Add(new(Kind.Publish, record, table, statement, citing));
     }
 
     internal void Emit(NodeCall output)
     {
         Outputs?.Add(output);
-        actions.Add(() => host.Emit(output));
+        pending.Add(new(Kind.Emit, output));
     }
 
-    internal void Retire<TRecord>(List<Held<TRecord>> statements, Action<Held<TRecord>> remove)
-        where TRecord : class, IRecord =>
-        actions.Add(() =>
-        {
-            foreach (var statement in statements)
-            {
-                remove(statement);
-                host.Retire(statement.Wire);
-            }
-        });
+    internal void Retire(StatementTable table, MatchElement held, WireStatement statement) =>
+        pending.Add(new(Kind.Retire, held, table, statement));
 
     /// <summary>Frees the evidence for a statement of another node, between firings.</summary>
     internal void Release(WireStatement statement) => host.Retire(statement);
@@ -60,11 +58,37 @@ internal sealed class Effects(INodeHost host)
     internal void Carry()
     {
         // A statement taken in only makes matches: no effect adds another.
-        foreach (var action in actions)
+        foreach (ref readonly var effect in CollectionsMarshal.AsSpan(pending))
         {
-            action();
+            switch (effect.Kind)
+            {
+                case Kind.Publish:
+                    // What a node says to itself it holds before anything else fires.
+                    effect.Table!.TakeOwn(effect.Statement!, Unsafe.As<IRecord>(effect.Subject));
+                    host.Publish(effect.Statement!, effect.Citing!);
+                    break;
+                case Kind.Retire:
+                    effect.Table!.Remove(Unsafe.As<MatchElement>(effect.Subject));
+                    host.Retire(effect.Statement!);
+                    break;
+                case Kind.Emit:
+                    host.Emit((NodeCall)effect.Subject);
+                    break;
+                default:
+                    ((Action)effect.Subject)();
+                    break;
+            }
         }
 
-        actions.Clear();
+        pending.Clear();
     }
+
+    // Subject is the record published, the statement retired, the output or the action.
+    private readonly record struct Effect(
+        Kind Kind,
+        object Subject,
+        StatementTable? Table = null,
+        WireStatement? Statement = null,
+        IReadOnlyList<WireStatement>? Citing = null
+    );
 }

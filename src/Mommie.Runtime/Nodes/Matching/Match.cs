@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Runtime.CompilerServices;
 
 namespace Mommie.Runtime.Nodes.Matching;
 
@@ -18,22 +19,38 @@ public abstract class Match
 
     internal bool IsQueued { get; set; }
 
-    internal bool IsJoin => elements is MatchElement[];
+    /// <summary>Whether its transition has AFTER or EVERY.</summary>
+    internal bool IsDelayed { get; private protected init; }
+
+    internal bool IsJoin { get; private set; }
 
     /// <summary>The elements of a join.</summary>
-    internal MatchElement[] Elements => (MatchElement[])elements!;
+    internal MatchElement[] Elements => Unsafe.As<MatchElement[]>(elements!);
 
     /// <summary>The account that a waiting join is charged to.</summary>
     internal JoinQuotas.Account? Account { get; set; }
 
     /// <summary>Whether one of its elements was retired or taken.</summary>
-    internal bool IsGone =>
-        elements switch
+    internal bool IsGone
+    {
+        get
         {
-            MatchElement[] joined => Array.Exists(joined, element => element.IsGone),
-            MatchElement one => one.IsGone,
-            _ => false,
-        };
+            if (!IsJoin)
+            {
+                return Unsafe.As<MatchElement>(elements)?.IsGone == true;
+            }
+
+            foreach (var element in Elements)
+            {
+                if (element.IsGone)
+                {
+                    return true;
+                }
+            }
+
+            return false;
+        }
+    }
 
     /// <summary>Whether a change or a timer will wake it.</summary>
     internal virtual bool IsWaiting => isListed;
@@ -53,7 +70,11 @@ public abstract class Match
     /// <summary>Looks for an instance that is enabled, and says where to wait if there is none.</summary>
     protected internal abstract void Search();
 
-    internal void Bind(ReadOnlySpan<MatchElement> to) => elements = to.Length == 1 ? to[0] : to.ToArray();
+    internal void Bind(ReadOnlySpan<MatchElement> to)
+    {
+        IsJoin = to.Length != 1;
+        elements = IsJoin ? to.ToArray() : to[0];
+    }
 
     /// <summary>Enters a wait list.</summary>
     /// <returns>The ticket under which it waits there.</returns>
@@ -106,17 +127,25 @@ public abstract class Match
 
 /// <summary>A <see cref="Match"/> whose instances are told apart by values.</summary>
 /// <typeparam name="TInstance">The values of the names that make an instance.</typeparam>
-/// <param name="transition">The transition.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class Match<TInstance>(Transition<TInstance> transition) : Match
+public abstract class Match<TInstance> : Match
     where TInstance : notnull
 {
     // A period of zero would never let the node rest.
     private static readonly TimeSpan MinPeriod = TimeSpan.FromMilliseconds(1);
 
-    private TInstance? chosen;
+    private readonly Transition<TInstance> transition;
     private Delays<TInstance>? delays;
     private bool isChosen;
+
+    /// <summary>Makes a match.</summary>
+    /// <param name="transition">The transition.</param>
+    protected Match(Transition<TInstance> transition)
+    {
+        ArgumentNullException.ThrowIfNull(transition);
+        this.transition = transition;
+        IsDelayed = transition.IsDelayed;
+    }
 
     internal override TransitionState Transition => transition;
 
@@ -141,7 +170,7 @@ public abstract class Match<TInstance>(Transition<TInstance> transition) : Match
     internal override bool Find()
     {
         isChosen = false;
-        if (!transition.IsDelayed)
+        if (!IsDelayed)
         {
             Search();
             return isChosen;
@@ -164,11 +193,12 @@ public abstract class Match<TInstance>(Transition<TInstance> transition) : Match
         return isChosen;
     }
 
-    internal override void SkipChosen() => (transition.Skipped ??= []).Add(chosen!);
+    internal override void SkipChosen() => (transition.Skipped ??= []).Add(transition.Chosen!);
 
     internal override void HasFired()
     {
-        delays?.Remove(chosen!);
+        var chosen = transition.Chosen!;
+        delays?.Remove(chosen);
 
         // A call is part of its instance, and never comes again.
         if (transition.Core.TakesCall)
@@ -178,11 +208,11 @@ public abstract class Match<TInstance>(Transition<TInstance> transition) : Match
 
         if (transition.IsPeriodic)
         {
-            RestartPeriodElsewhere(chosen!);
+            RestartPeriodElsewhere(chosen);
         }
         else
         {
-            transition.Fired.Add(chosen!);
+            transition.Fired.Add(chosen);
         }
     }
 
@@ -214,7 +244,7 @@ public abstract class Match<TInstance>(Transition<TInstance> transition) : Match
             return false;
         }
 
-        if (!transition.IsDelayed)
+        if (!IsDelayed)
         {
             return TryPick(instance);
         }
@@ -275,7 +305,11 @@ public abstract class Match<TInstance>(Transition<TInstance> transition) : Match
 
     private bool TryPick(TInstance instance)
     {
-        chosen = instance;
+        if (transition.Core.MayFire)
+        {
+            transition.Chosen = instance;
+        }
+
         return isChosen = transition.Skipped?.Contains(instance) != true;
     }
 }

@@ -6,20 +6,24 @@ namespace Mommie.Runtime.Nodes.Matching;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class MatchElement
 {
+    private Bucket<Match> chargedJoins;
+
     private protected MatchElement() { }
 
     /// <summary>Whether it was retired or taken, so that its matches cannot fire.</summary>
-    internal abstract bool IsGone { get; }
+    internal bool IsGone { get; private protected set; }
 
-    /// <summary>The principals that can pay for a join with it; empty if the node made it itself.</summary>
-    internal virtual IEnumerable<Principal> Payers => [];
+    /// <summary>How many principals can pay for a join with it; none if the node made it itself.</summary>
+    internal virtual int PayerCount => 0;
 
     /// <summary>Its position in an <see cref="ArrivalOrder{TElement}"/>.</summary>
     internal int Slot { get; set; }
 
     /// <summary>The joins with it that have been charged to a quota. Some may have been refunded since.</summary>
-    internal List<Match>? ChargedJoins { get; set; }
+    internal ref Bucket<Match> ChargedJoins => ref chargedJoins;
 
     /// <summary>Whether a join with it was dropped for lack of quota.</summary>
     internal bool HasCutJoins { get; set; }
+
+    internal virtual Principal PayerAt(int index) => throw new ArgumentOutOfRangeException(nameof(index));
 }

@@ -27,7 +27,8 @@ public abstract class TransitionState
 
     internal bool IsDelayed { get; }
 
-    internal abstract void ClearSkipped();
+    /// <summary>A match has had its turn to fire.</summary>
+    internal abstract void EndTurn();
 
     internal abstract void ForgetDeadlines();
 }
@@ -49,6 +50,9 @@ public sealed class Transition<TInstance>(NodeCore core, string name, int line, 
     int ICollectable.Count => Fired.Count;
 
     internal HashSet<TInstance> Fired { get; } = [];
+
+    /// <summary>The instance that is about to fire. Only one match fires at a time.</summary>
+    internal TInstance? Chosen { get; set; }
 
     /// <summary>The instances of the match being fired that were undone in the present state; null if there are none.</summary>
     internal HashSet<TInstance>? Skipped { get; set; }
@@ -85,5 +89,5 @@ public sealed class Transition<TInstance>(NodeCore core, string name, int line, 
 
     internal override void ForgetDeadlines() => Deadlines = null;
 
-    internal override void ClearSkipped() => Skipped = null;
+    internal override void EndTurn() => (Chosen, Skipped) = (default, null);
 }

@@ -43,7 +43,7 @@ internal sealed class MemberIndex<T>
                 (int)(entry >> 32) == hash
                 && position < length
                 && !Positions.Contains(removed, position)
-                && EqualityComparer<T>.Default.Equals(Items[position], item)
+                && SetParts<T>.AreEqual(Items[position], item)
             )
             {
                 return position;

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Mommie.Runtime.Sharing;
 
 /// <summary>What a set consists of. Where there are many members, versions that grew from one another share most of it.</summary>
@@ -23,6 +25,11 @@ internal readonly record struct SetParts<T>(
     internal static int HashOf(T item) =>
         typeof(T) == typeof(long) ? Integers.Hash((long)(object)item) : item.GetHashCode();
 
+    /// <summary>Equality of values. Records are mostly interned, which spares the comparer.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static bool AreEqual(T left, T right) =>
+        (!typeof(T).IsValueType && ReferenceEquals(left, right)) || EqualityComparer<T>.Default.Equals(left, right);
+
     /// <summary>What a member adds to the hash of a set. It is a sum: the order of the members must not show.</summary>
     internal static int Mix(int hash) => unchecked(hash * -1640531535);
 
@@ -34,9 +41,10 @@ internal readonly record struct SetParts<T>(
             return Index.IndexOf(item, HashOf(item), Length, Removed);
         }
 
+        var items = Items;
         for (var i = 0; i < Length; i++)
         {
-            if (EqualityComparer<T>.Default.Equals(Items[i], item))
+            if (AreEqual(items[i], item))
             {
                 return i;
             }

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Mommie.Runtime.Sharing;
 
 /// <summary>An immutable array. A changed copy shares all but the few nodes above the changed item.</summary>
@@ -6,7 +8,7 @@ internal readonly struct Trie<T>
     private const int Bits = 3;
     private const int Width = 1 << Bits;
 
-    // A T[] where `height` is 0, otherwise an object[] of nodes that are lower by `Bits`. Nodes are as long as they are full.
+    // A T[] where `height` is 0, otherwise a Child[] of nodes that are lower by `Bits`. Nodes are as long as they are full.
     private readonly object root;
     private readonly int height;
 
@@ -14,19 +16,7 @@ internal readonly struct Trie<T>
 
     internal int Count { get; }
 
-    internal T this[int index]
-    {
-        get
-        {
-            var node = root;
-            for (var level = height; level > 0; level -= Bits)
-            {
-                node = ((object[])node)[(index >> level) & (Width - 1)];
-            }
-
-            return ((T[])node)[index & (Width - 1)];
-        }
-    }
+    internal T this[int index] => LeafOf(index)[index & (Width - 1)];
 
     internal static Trie<T> Of(ReadOnlySpan<T> items)
     {
@@ -39,17 +29,20 @@ internal readonly struct Trie<T>
         var height = 0;
         for (; nodes.Count > 1; height += Bits)
         {
-            nodes = [.. nodes.Chunk(Width)];
+            nodes = [.. nodes.Select(node => new Child(node)).Chunk(Width)];
         }
 
         return new(nodes.Count == 0 ? Array.Empty<T>() : nodes[0], height, items.Length);
     }
 
+    /// <summary>The items from an index on, as far as they are adjacent in memory.</summary>
+    internal ReadOnlySpan<T> RunAt(int index) => LeafOf(index).AsSpan(index & (Width - 1));
+
     /// <summary>A copy with another item at one place, which may be the one behind the last.</summary>
     internal Trie<T> Set(int index, T item)
     {
         var isFull = index == Width << height;
-        var (top, level) = isFull ? (new object[] { root }, height + Bits) : (root, height);
+        var (top, level) = isFull ? (new Child[] { new(root) }, height + Bits) : (root, height);
         return new(Changed(top, level, index, item), level, Math.Max(Count, index + 1));
     }
 
@@ -59,26 +52,26 @@ internal readonly struct Trie<T>
 
     private static void AddDifferences(object mine, object theirs, int level, int first, List<int> places)
     {
-        if (ReferenceEquals(mine, theirs))
+        if (level == 0)
         {
+            var (items, others) = (Unsafe.As<T[]>(mine), Unsafe.As<T[]>(theirs));
+            for (var at = 0; at < items.Length; at++)
+            {
+                if (!EqualityComparer<T>.Default.Equals(items[at], others[at]))
+                {
+                    places.Add(first | at);
+                }
+            }
+
             return;
         }
 
-        for (var at = 0; at < ((Array)mine).Length; at++)
+        var (nodes, otherNodes) = (Unsafe.As<Child[]>(mine), Unsafe.As<Child[]>(theirs));
+        for (var at = 0; at < nodes.Length; at++)
         {
-            if (level > 0)
+            if (nodes[at].Node != otherNodes[at].Node)
             {
-                AddDifferences(
-                    ((object[])mine)[at],
-                    ((object[])theirs)[at],
-                    level - Bits,
-                    first | (at << level),
-                    places
-                );
-            }
-            else if (!EqualityComparer<T>.Default.Equals(((T[])mine)[at], ((T[])theirs)[at]))
-            {
-                places.Add(first | at);
+                AddDifferences(nodes[at].Node, otherNodes[at].Node, level - Bits, first | (at << level), places);
             }
         }
     }
@@ -88,20 +81,35 @@ internal readonly struct Trie<T>
         var at = (index >> level) & (Width - 1);
         if (level == 0)
         {
-            var items = Copy((T[]?)node, at);
+            var items = Copy(Unsafe.As<T[]>(node), at);
             items[at] = item;
             return items;
         }
 
-        var nodes = Copy((object?[]?)node, at);
-        nodes[at] = Changed(nodes[at], level - Bits, index, item);
+        var nodes = Copy(Unsafe.As<Child[]>(node), at);
+        nodes[at] = new(Changed(nodes[at].Node, level - Bits, index, item));
         return nodes;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static TItem[] Copy<TItem>(TItem[]? items, int at)
     {
         var copy = new TItem[Math.Max(items?.Length ?? 0, at + 1)];
-        items?.CopyTo(copy, 0);
+        new ReadOnlySpan<TItem>(items).CopyTo(copy);
         return copy;
     }
+
+    private T[] LeafOf(int index)
+    {
+        var node = root;
+        for (var level = height; level > 0; level -= Bits)
+        {
+            node = Unsafe.As<Child[]>(node)[(index >> level) & (Width - 1)].Node;
+        }
+
+        return Unsafe.As<T[]>(node);
+    }
 }
+
+/// <summary>A node of a trie. A store into an array of structs needs no covariance check.</summary>
+internal readonly record struct Child(object Node);

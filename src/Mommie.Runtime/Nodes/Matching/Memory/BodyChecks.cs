@@ -38,7 +38,10 @@ public static class BodyChecks
     {
         ArgumentNullException.ThrowIfNull(before);
         ArgumentNullException.ThrowIfNull(after);
-        var holds = after.ChangedKeys(before)?.TrueForAll(IsKept) ?? before.All(entry => IsKept(entry.Key));
+        var changed = new List<int>();
+        var holds = after.TryAddChanges(before, changed)
+            ? changed.TrueForAll(position => IsKept(after.KeyAt(position)))
+            : before.All(entry => IsKept(entry.Key));
         Require(holds, core, transition, "lowered or removed an entry of", variable);
 
         bool IsKept(TKey key) => !before.ContainsKey(key) || (after.ContainsKey(key) && after[key] >= before[key]);

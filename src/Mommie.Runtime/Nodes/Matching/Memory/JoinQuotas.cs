@@ -13,16 +13,17 @@ internal sealed class JoinQuotas(Budgets budgets)
     private const int SharedFraction = 8;
 
     private readonly Dictionary<ValueSet<Principal>, Account> accounts = [];
+    private Account free = new(ValueSet<Principal>.Empty);
 
     /// <summary>Charges a join that has begun to wait.</summary>
     /// <returns>Whether there is room for it.</returns>
     internal bool TryCharge(Match match)
     {
         var elements = match.Elements;
-        var account = AccountWithRoom(elements, ValueSet<Principal>.Empty);
+        var account = AccountWithRoom(elements, free);
         if (account is null && IsFirstOfAnElement(match))
         {
-            account = AccountOf(ValueSet<Principal>.Empty);
+            account = free;
         }
 
         foreach (var element in elements)
@@ -52,17 +53,28 @@ internal sealed class JoinQuotas(Budgets budgets)
     /// <summary>Refunds the joins of an element that is gone.</summary>
     internal void Refund(MatchElement element)
     {
-        element.ChargedJoins?.ForEach(Refund);
-        element.ChargedJoins = null;
+        foreach (var join in element.ChargedJoins)
+        {
+            Refund(join);
+        }
+
+        element.ChargedJoins = default;
     }
 
-    internal void Clear() => accounts.Clear();
-
-    private static bool IsFirstOfAnElement(Match match)
+    internal void Clear()
     {
-        foreach (var element in match.Elements)
+        accounts.Clear();
+        free = new(ValueSet<Principal>.Empty);
+    }
+
+    private static bool IsFirstOfAnElement(Match match) =>
+        Array.Exists(match.Elements, element => !HasJoinOf(element, match.Transition));
+
+    private static bool HasJoinOf(MatchElement element, TransitionState transition)
+    {
+        foreach (var join in element.ChargedJoins)
         {
-            if (element.ChargedJoins?.Exists(j => j.Account is not null && j.Transition == match.Transition) != true)
+            if (join.Account is not null && join.Transition == transition)
             {
                 return true;
             }
@@ -71,42 +83,49 @@ internal sealed class JoinQuotas(Budgets budgets)
         return false;
     }
 
+    // When the list is full it is built anew without the refunded joins, which takes amortised constant time.
     private static void Remember(MatchElement element, Match match)
     {
-        var joins = element.ChargedJoins ??= new(1);
-        if (joins.Count == joins.Capacity)
+        var joins = element.ChargedJoins;
+        if (joins.IsFull)
         {
-            joins.RemoveAll(join => join.Account is null);
-            joins.EnsureCapacity(2 * joins.Count);
+            element.ChargedJoins = joins.Where(join => join.Account is not null);
         }
 
-        joins.Add(match);
+        element.ChargedJoins.Add(match);
     }
 
     // Any issuer of a group may pay, so a Byzantine member cannot starve a quorum.
-    private Account? AccountWithRoom(ReadOnlySpan<MatchElement> elements, ValueSet<Principal> payers)
+    private Account? AccountWithRoom(ReadOnlySpan<MatchElement> elements, Account account)
     {
         if (elements.IsEmpty)
         {
-            var account = AccountOf(payers);
-            return account.Joins < Capacity(payers) ? account : null;
+            return account.Joins < Capacity(account.Payers) ? account : null;
         }
 
-        var isFree = true;
-        foreach (var payer in elements[0].Payers)
+        var payers = elements[0].PayerCount;
+        for (var i = 0; i < payers; i++)
         {
-            isFree = false;
-            if (AccountWithRoom(elements[1..], payers.Add(payer)) is { } account)
+            if (AccountWithRoom(elements[1..], Extend(account, elements[0].PayerAt(i))) is { } found)
             {
-                return account;
+                return found;
             }
         }
 
-        return isFree ? AccountWithRoom(elements[1..], payers) : null;
+        return payers == 0 ? AccountWithRoom(elements[1..], account) : null;
     }
 
-    private Account AccountOf(ValueSet<Principal> payers) =>
-        accounts.TryGetValue(payers, out var account) ? account : accounts[payers] = new(payers);
+    private Account Extend(Account account, Principal payer)
+    {
+        if (!(account.Extensions ??= []).TryGetValue(payer, out var extended))
+        {
+            var payers = account.Payers.Add(payer);
+            extended = accounts.TryGetValue(payers, out var known) ? known : accounts[payers] = new(payers);
+            account.Extensions[payer] = extended;
+        }
+
+        return extended;
+    }
 
     private long Capacity(ValueSet<Principal> payers) =>
         payers.Count switch
@@ -136,5 +155,8 @@ internal sealed class JoinQuotas(Budgets budgets)
         internal ValueSet<Principal> Payers => payers;
 
         internal long Joins { get; set; }
+
+        /// <summary>The accounts of these payers and one more, as far as they have been looked up.</summary>
+        internal Dictionary<Principal, Account>? Extensions { get; set; }
     }
 }

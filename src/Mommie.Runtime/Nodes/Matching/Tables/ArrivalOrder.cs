@@ -7,15 +7,19 @@ namespace Mommie.Runtime.Nodes.Matching;
 internal sealed class ArrivalOrder<TElement> : IReadOnlyCollection<TElement>
     where TElement : MatchElement
 {
-    private readonly List<TElement?> slots = [];
+    private Slot[] slots = [];
+    private int length;
 
     public int Count { get; private set; }
 
+    /// <summary>The elements, with gaps where some were removed. The next change invalidates the span.</summary>
+    internal ReadOnlySpan<Slot> Slots => slots.AsSpan(0, length);
+
     public IEnumerator<TElement> GetEnumerator()
     {
-        foreach (var element in slots)
+        for (var i = 0; i < length; i++)
         {
-            if (element is not null)
+            if (slots[i].Element is { } element)
             {
                 yield return element;
             }
@@ -26,27 +30,43 @@ internal sealed class ArrivalOrder<TElement> : IReadOnlyCollection<TElement>
 
     internal void Add(TElement element)
     {
-        element.Slot = slots.Count;
-        slots.Add(element);
+        if (length == slots.Length)
+        {
+            Array.Resize(ref slots, Math.Max(4, 2 * length));
+        }
+
+        element.Slot = length;
+        slots[length++] = new(element);
         Count++;
     }
 
     internal void Remove(TElement element)
     {
-        slots[element.Slot] = null;
-        if (--Count < slots.Count / 2)
+        slots[element.Slot] = default;
+        if (--Count < length / 2)
         {
-            slots.RemoveAll(slot => slot is null);
-            for (var i = 0; i < slots.Count; i++)
-            {
-                slots[i]!.Slot = i;
-            }
+            Compact();
         }
     }
 
-    internal void Clear()
+    internal void Clear() => (slots, length, Count) = ([], 0, 0);
+
+    private void Compact()
     {
-        slots.Clear();
-        Count = 0;
+        var kept = 0;
+        foreach (var slot in Slots)
+        {
+            if (slot.Element is { } element)
+            {
+                element.Slot = kept;
+                slots[kept++] = slot;
+            }
+        }
+
+        slots.AsSpan(kept, length - kept).Clear();
+        length = kept;
     }
+
+    /// <summary>An element or a gap. A store into an array of structs needs no covariance check.</summary>
+    internal readonly record struct Slot(TElement? Element);
 }

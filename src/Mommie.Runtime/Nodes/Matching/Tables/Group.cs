@@ -13,28 +13,42 @@ public sealed class Group<TRecord, TPart> : MatchElement
     private readonly NodeCore core;
 
     // By issuer, in the order in which the issuers came. Nearly always each has one statement.
-    private readonly List<Issued> issuers = [];
+    private Issued[] issuers = new Issued[4];
+    private int count;
+    private Waits? newIssuers;
 
     internal Group(NodeCore core, TPart part)
     {
         this.core = core;
         Part = part;
-        NewIssuers = Waits.OfGroup(core);
     }
 
     /// <summary>What the issuers agree on.</summary>
     public TPart Part { get; }
 
     /// <summary>Whether all its statements were retired: a new one makes a new group.</summary>
-    public bool IsRetired => issuers.Count == 0;
+    public bool IsRetired => IsGone;
 
     /// <summary>Changes when an issuer says something more.</summary>
-    public Waits NewIssuers { get; }
+    public Waits NewIssuers => newIssuers ??= Waits.OfGroup(core);
 
-    internal override bool IsGone => IsRetired;
+    internal override int PayerCount
+    {
+        get
+        {
+            foreach (var issued in Issuers)
+            {
+                if (issued.First.Payer is null)
+                {
+                    return 0;
+                }
+            }
 
-    internal override IEnumerable<Principal> Payers =>
-        issuers.Exists(issued => issued.First.Payer is null) ? [] : issuers.Select(issued => issued.First.Payer!.Value);
+            return count;
+        }
+    }
+
+    private ReadOnlySpan<Issued> Issuers => new(issuers, 0, count);
 
     /// <summary>How many different issuers out of a set said something that satisfies a condition.</summary>
     /// <param name="members">The set.</param>
@@ -43,22 +57,16 @@ public sealed class Group<TRecord, TPart> : MatchElement
     public long Count(ValueSet<Principal> members, Func<Said<TRecord>, bool> condition)
     {
         ArgumentNullException.ThrowIfNull(members);
-        var count = 0L;
-        foreach (var issued in issuers)
+        var satisfying = 0L;
+        foreach (var (first, others) in Issuers)
         {
-            if (
-                members.Contains(issued.First.Issuer)
-                && (
-                    core.Satisfies(condition, issued.First.Said)
-                    || (issued.Others is { } others && Any(others, condition))
-                )
-            )
+            if (members.Contains(first.Issuer) && (core.Satisfies(condition, first) || Any(others, condition)))
             {
-                count++;
+                satisfying++;
             }
         }
 
-        return count;
+        return satisfying;
     }
 
     /// <summary>Whether so many different issuers out of a set said something that satisfies a condition.</summary>
@@ -68,7 +76,39 @@ public sealed class Group<TRecord, TPart> : MatchElement
     /// <returns>Whether there are.</returns>
     /// <exception cref="SpecificationException">Less than one is no quorum.</exception>
     public bool Has(long needed, ValueSet<Principal> members, Func<Said<TRecord>, bool> condition) =>
-        issuers.Count >= Patterns.Positive(needed) && Count(members, condition) >= needed;
+        count >= Patterns.Positive(needed) && Count(members, condition) >= needed;
+
+    /// <summary>The same for a pattern that asks only about the verifiers and the auditors.</summary>
+    /// <param name="needed">How many issuers are needed.</param>
+    /// <param name="members">The set out of which they are taken.</param>
+    /// <param name="mustVerify">Whether the node must be a verifier; otherwise it may be an auditor.</param>
+    /// <param name="auditors">Who must be an auditor.</param>
+    /// <returns>Whether there are enough.</returns>
+    /// <exception cref="SpecificationException">Less than one is no quorum.</exception>
+    public bool Has(long needed, ValueSet<Principal> members, bool mustVerify, ValueSet<Principal> auditors)
+    {
+        ArgumentNullException.ThrowIfNull(members);
+        if (count < Patterns.Positive(needed))
+        {
+            return false;
+        }
+
+        foreach (var (first, others) in Issuers)
+        {
+            var fits = Fits(first.Wire, mustVerify, auditors);
+            for (var i = 0; !fits && i < others.Count; i++)
+            {
+                fits = Fits(others[i].Wire, mustVerify, auditors);
+            }
+
+            if (fits && members.Contains(first.Issuer) && --needed == 0)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     /// <summary>The quorums that a pattern with a bound issuer set or a bound map can choose.</summary>
     /// <param name="members">The set out of which issuers are taken.</param>
@@ -84,11 +124,12 @@ public sealed class Group<TRecord, TPart> : MatchElement
     )
     {
         var choices = new List<KeyValuePair<Principal, List<TRecord>>>();
-        foreach (var (first, others) in issuers.Where(i => members.Contains(i.First.Issuer)))
+        foreach (var (first, others) in issuers.Take(this.count).Where(i => members.Contains(i.First.Issuer)))
         {
-            var records = (others ?? [])
+            var records = others
+                .ToArray()
                 .Prepend(first)
-                .Where(s => core.Satisfies(condition, s.Said))
+                .Where(s => core.Satisfies(condition, s))
                 .Select(s => s.Record)
                 .Distinct()
                 .ToList();
@@ -111,20 +152,26 @@ public sealed class Group<TRecord, TPart> : MatchElement
         }
     }
 
+    internal override Principal PayerAt(int index) => issuers[index].First.Payer!.Value;
+
     // Whether its issuer is new to the group.
     internal bool Add(Held<TRecord> statement)
     {
+        newIssuers?.Changed();
         var at = IndexOf(statement.Issuer);
-        if (at < 0)
+        if (at >= 0)
         {
-            issuers.Add(new(statement, null));
-            return true;
+            issuers[at].Others.Add(statement);
+            return false;
         }
 
-        var others = issuers[at].Others ?? [];
-        others.Add(statement);
-        issuers[at] = issuers[at] with { Others = others };
-        return false;
+        if (count == issuers.Length)
+        {
+            Array.Resize(ref issuers, 2 * count);
+        }
+
+        issuers[count++].First = statement;
+        return true;
     }
 
     // Whether nothing is left.
@@ -132,31 +179,50 @@ public sealed class Group<TRecord, TPart> : MatchElement
     {
         if (IndexOf(statement.Issuer) is var at and >= 0)
         {
-            var (first, others) = issuers[at];
-            if (first != statement)
+            ref var issued = ref issuers[at];
+            if (issued.First != statement)
             {
-                others?.Remove(statement);
+                issued.Others.Remove(statement);
             }
-            else if (others is [var next, ..])
+            else if (issued.Others.Count > 0)
             {
-                others.RemoveAt(0);
-                issuers[at] = new(next, others);
+                issued.First = issued.Others[0];
+                issued.Others.Remove(issued.First);
             }
             else
             {
-                issuers.RemoveAt(at);
+                for (count--; at < count; at++)
+                {
+                    issuers[at] = issuers[at + 1];
+                }
+
+                issuers[count] = default;
             }
         }
 
-        return issuers.Count == 0;
+        return IsGone = count == 0;
     }
 
-    private bool Any(List<Held<TRecord>> statements, Func<Said<TRecord>, bool> condition) =>
-        statements.Exists(s => core.Satisfies(condition, s.Said));
+    // A statement in a group is visible to the node.
+    private bool Fits(WireStatement statement, bool mustVerify, ValueSet<Principal> auditors) =>
+        (!mustVerify || statement.Verifiers.Contains(core.Me)) && statement.Auditors.ContainsAll(auditors);
+
+    private bool Any(Bucket<Held<TRecord>> statements, Func<Said<TRecord>, bool> condition)
+    {
+        foreach (var statement in statements)
+        {
+            if (core.Satisfies(condition, statement))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     private int IndexOf(Principal issuer)
     {
-        var at = issuers.Count - 1;
+        var at = count - 1;
         while (at >= 0 && issuers[at].First.Issuer != issuer)
         {
             at--;
@@ -165,5 +231,12 @@ public sealed class Group<TRecord, TPart> : MatchElement
         return at;
     }
 
-    private readonly record struct Issued(Held<TRecord> First, List<Held<TRecord>>? Others);
+    private struct Issued
+    {
+        internal Held<TRecord> First;
+        internal Bucket<Held<TRecord>> Others;
+
+        internal readonly void Deconstruct(out Held<TRecord> first, out Bucket<Held<TRecord>> others) =>
+            (first, others) = (First, Others);
+    }
 }

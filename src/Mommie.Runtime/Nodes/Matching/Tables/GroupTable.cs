@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Runtime.InteropServices;
 
 namespace Mommie.Runtime.Nodes.Matching;
 
@@ -6,7 +7,7 @@ namespace Mommie.Runtime.Nodes.Matching;
 /// <typeparam name="TRecord">The type of the records.</typeparam>
 /// <typeparam name="TPart">The part.</typeparam>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class GroupTable<TRecord, TPart> : IFollower<TRecord>
+public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>
     where TRecord : class, IRecord
     where TPart : notnull
 {
@@ -14,7 +15,7 @@ public sealed class GroupTable<TRecord, TPart> : IFollower<TRecord>
     private readonly Func<TRecord, TPart> part;
     private readonly Dictionary<TPart, Group<TRecord, TPart>> groups = [];
     private readonly ArrivalOrder<Group<TRecord, TPart>> ordered = new();
-    private readonly List<IIndex<Group<TRecord, TPart>>> indices = [];
+    private IIndex<Group<TRecord, TPart>>[] indices = [];
 
     internal GroupTable(NodeCore core, Func<TRecord, TPart> part)
     {
@@ -36,28 +37,28 @@ public sealed class GroupTable<TRecord, TPart> : IFollower<TRecord>
         where TKey : notnull
     {
         var index = new Index<Group<TRecord, TPart>, TKey>(core, key);
-        indices.Add(index);
+        indices = [.. indices, index];
         return index;
     }
 
-    void IFollower<TRecord>.Add(Held<TRecord> statement)
+    void IIndex<Held<TRecord>>.Add(Held<TRecord> statement)
     {
         var key = part(statement.Record);
-        if (groups.TryGetValue(key, out var group))
+        ref var entry = ref CollectionsMarshal.GetValueRefOrAddDefault(groups, key, out _);
+        if (entry is { } known)
         {
-            var isNewIssuer = group.Add(statement);
-            group.NewIssuers.Changed();
-            if (isNewIssuer && group.HasCutJoins)
+            var isNewIssuer = known.Add(statement);
+            if (isNewIssuer && known.HasCutJoins)
             {
                 // The new issuer may have room for the joins that the others could not pay for.
-                group.HasCutJoins = false;
-                Opened?.Invoke(group);
+                known.HasCutJoins = false;
+                Opened?.Invoke(known);
             }
 
             return;
         }
 
-        groups[key] = group = new(core, key);
+        var group = entry = new(core, key);
         ordered.Add(group);
         group.Add(statement);
         foreach (var index in indices)
@@ -68,7 +69,7 @@ public sealed class GroupTable<TRecord, TPart> : IFollower<TRecord>
         Opened?.Invoke(group);
     }
 
-    void IFollower<TRecord>.Remove(Held<TRecord> statement)
+    void IIndex<Held<TRecord>>.Remove(Held<TRecord> statement)
     {
         var key = part(statement.Record);
         if (groups.TryGetValue(key, out var group) && group.Remove(statement))
@@ -83,10 +84,10 @@ public sealed class GroupTable<TRecord, TPart> : IFollower<TRecord>
         }
     }
 
-    void IFollower<TRecord>.Clear()
+    void IIndex<Held<TRecord>>.Clear()
     {
         groups.Clear();
         ordered.Clear();
-        indices.ForEach(index => index.Clear());
+        Array.ForEach(indices, index => index.Clear());
     }
 }

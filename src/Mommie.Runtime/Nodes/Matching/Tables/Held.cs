@@ -22,11 +22,13 @@ internal interface IHeldStatement
 public sealed class Held<TRecord> : MatchElement, IHeldStatement
     where TRecord : class, IRecord
 {
+    private readonly Principal payer;
+
     internal Held(WireStatement wire, TRecord record, Principal? payer)
     {
         Wire = wire;
         Record = record;
-        Payer = payer;
+        this.payer = payer ?? default;
     }
 
     /// <summary>The statement as patterns see it.</summary>
@@ -42,20 +44,24 @@ public sealed class Held<TRecord> : MatchElement, IHeldStatement
     public TRecord Record { get; internal set; }
 
     /// <summary>Whether the node said that it will not need the statement again.</summary>
-    public bool IsRetired { get; internal set; }
+    public bool IsRetired
+    {
+        get => IsGone;
+        internal set => IsGone = value;
+    }
 
     Principal? IHeldStatement.Payer => Payer;
 
     long IHeldStatement.Arrival => Arrival;
 
-    internal Principal? Payer { get; }
+    internal Principal? Payer => payer.IsNobody ? null : payer;
 
     internal long Arrival { get; set; }
 
     /// <summary>Whether <see cref="Record"/> is as a body computed it, rather than decoded from bytes.</summary>
     internal bool IsComputed { get; set; }
 
-    internal override bool IsGone => IsRetired;
+    internal override int PayerCount => payer.IsNobody ? 0 : 1;
 
-    internal override IEnumerable<Principal> Payers => Payer is { } payer ? [payer] : [];
+    internal override Principal PayerAt(int index) => payer;
 }

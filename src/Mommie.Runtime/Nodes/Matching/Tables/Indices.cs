@@ -3,20 +3,8 @@ using System.Runtime.InteropServices;
 
 namespace Mommie.Runtime.Nodes.Matching;
 
-/// <summary>Something that follows the statements of a table.</summary>
-/// <typeparam name="TRecord">The type of the records.</typeparam>
-internal interface IFollower<TRecord>
-    where TRecord : class, IRecord
-{
-    void Add(Held<TRecord> statement);
-
-    void Remove(Held<TRecord> statement);
-
-    void Clear();
-}
-
-/// <summary>An index with any type of key.</summary>
-/// <typeparam name="TElement">What it indexes.</typeparam>
+/// <summary>An index or a grouping that is kept up to date with a table.</summary>
+/// <typeparam name="TElement">A statement, or a group of them.</typeparam>
 internal interface IIndex<TElement>
 {
     void Add(TElement element);
@@ -36,16 +24,17 @@ public sealed class Index<TElement, TKey>(NodeCore core, Func<TElement, TKey> ke
     where TElement : class
     where TKey : notnull
 {
-    // An element, or a list of several: most values have one.
-    private readonly Dictionary<TKey, object> elements = [];
+    private readonly Dictionary<TKey, Bucket<TElement>> elements = [];
+
+    /// <summary>A copy of <see cref="Find"/>, for C# that an older version generated.</summary>
+    /// <param name="value">The value.</param>
+    /// <returns>The elements, in the order in which they came.</returns>
+    public IReadOnlyList<TElement> this[TKey value] => Find(value).ToArray();
 
     /// <summary>The elements with a value.</summary>
     /// <param name="value">The value.</param>
     /// <returns>The elements, in the order in which they came.</returns>
-    public IReadOnlyList<TElement> this[TKey value] =>
-        elements.TryGetValue(value, out var found)
-            ? found as List<TElement> ?? (IReadOnlyList<TElement>)[(TElement)found]
-            : [];
+    public Bucket<TElement> Find(TKey value) => elements.TryGetValue(value, out var found) ? found : default;
 
     void IIndex<TElement>.Clear() => elements.Clear();
 
@@ -53,43 +42,20 @@ public sealed class Index<TElement, TKey>(NodeCore core, Func<TElement, TKey> ke
     {
         if (core.TryValue(key, element, out var value))
         {
-            ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(elements, value, out _);
-            if (known is List<TElement> list)
-            {
-                list.Add(element);
-            }
-            else
-            {
-                known = known is null ? element : new List<TElement> { (TElement)known, element };
-            }
+            CollectionsMarshal.GetValueRefOrAddDefault(elements, value, out _).Add(element);
         }
     }
 
+    // Most values have one element, so the entry is taken out at once and put back if others remain.
     void IIndex<TElement>.Remove(TElement element)
     {
-        if (
-            core.TryValue(key, element, out var value)
-            && elements.TryGetValue(value, out var known)
-            && (known is List<TElement> list ? list.Remove(element) && list.Count == 0 : known == element)
-        )
+        if (core.TryValue(key, element, out var value) && elements.Remove(value, out var bucket))
         {
-            elements.Remove(value);
+            bucket.Remove(element);
+            if (bucket.Count > 0)
+            {
+                elements.Add(value, bucket);
+            }
         }
     }
-}
-
-/// <summary>An index over single statements.</summary>
-internal sealed class StatementIndex<TRecord, TKey>(Index<Held<TRecord>, TKey> index) : IFollower<TRecord>
-    where TRecord : class, IRecord
-    where TKey : notnull
-{
-    private readonly IIndex<Held<TRecord>> entries = index;
-
-    internal Index<Held<TRecord>, TKey> Index { get; } = index;
-
-    public void Add(Held<TRecord> statement) => entries.Add(statement);
-
-    public void Remove(Held<TRecord> statement) => entries.Remove(statement);
-
-    public void Clear() => entries.Clear();
 }

@@ -38,17 +38,30 @@ internal interface IHeld<TRecord>
 }
 
 /// <summary>Some statements of a node.</summary>
-internal sealed class Part<TRecord>(NodeCore core, IReadOnlyList<Held<TRecord>> statements) : IKnowledge, IHeld<TRecord>
+internal sealed class Part<TRecord>(NodeCore core, Bucket<Held<TRecord>> statements) : IKnowledge, IHeld<TRecord>
     where TRecord : class, IRecord
 {
     public IEnumerable<Statement> Statements(Type recordType) =>
-        statements.Select(s => new Statement(s.Issuer, s.Said.Verifiers, s.Said.Auditors, s.Record));
+        statements.ToArray().Select(s => new Statement(s.Issuer, s.Said.Verifiers, s.Said.Auditors, s.Record));
+
+    public bool Any(Func<Said<TRecord>, bool> condition)
+    {
+        foreach (var statement in statements)
+        {
+            if (core.Satisfies(condition, statement))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     public IEnumerable<Said<TRecord>> Matching(Func<Said<TRecord>, bool> condition)
     {
         foreach (var statement in statements)
         {
-            if (core.Satisfies(condition, statement.Said))
+            if (core.Satisfies(condition, statement))
             {
                 yield return statement.Said;
             }

@@ -7,23 +7,27 @@ namespace Mommie.Runtime.Nodes.Matching;
 internal sealed class RetireIndices<TRecord>(NodeCore core, Func<IEnumerable<Held<TRecord>>> unretired)
     where TRecord : class, IRecord
 {
-    private readonly Dictionary<(int Field, bool ByIssuer), IFollower<TRecord>> indices = [];
+    private (int Field, bool ByIssuer, IIndex<Held<TRecord>> Index)[] indices = [];
 
-    internal IReadOnlyList<Held<TRecord>> Find<TKey>(Principal? issuer, int field, Func<TRecord, TKey> read, TKey value)
+    /// <summary>The statements that say a value in a field, and that have the issuer unless it is null.</summary>
+    internal Bucket<Held<TRecord>> Find<TKey>(Principal? issuer, int field, Func<TRecord, TKey> read, TKey value)
         where TKey : notnull
     {
-        var shape = (field, issuer.HasValue);
-        if (!indices.TryGetValue(shape, out var index))
-        {
-            indices[shape] = index = Build(issuer.HasValue, read);
-        }
+        var index = (Index<Held<TRecord>, (Principal, TKey)>?)Find(field, issuer.HasValue);
+        return (index ?? Build(field, issuer.HasValue, read)).Find((issuer ?? default, value));
+    }
 
-        return ((StatementIndex<TRecord, (Principal?, TKey)>)index).Index[(issuer, value)];
+    /// <summary>The statements of an issuer.</summary>
+    internal Bucket<Held<TRecord>> Find(Principal issuer)
+    {
+        const int NoField = -2;
+        var index = (Index<Held<TRecord>, Principal>?)Find(NoField, byIssuer: true);
+        return (index ?? Register(NoField, byIssuer: true, held => held.Issuer)).Find(issuer);
     }
 
     internal void Add(Held<TRecord> statement)
     {
-        foreach (var index in indices.Values)
+        foreach (var (_, _, index) in indices)
         {
             index.Add(statement);
         }
@@ -31,25 +35,42 @@ internal sealed class RetireIndices<TRecord>(NodeCore core, Func<IEnumerable<Hel
 
     internal void Remove(Held<TRecord> statement)
     {
-        foreach (var index in indices.Values)
+        foreach (var (_, _, index) in indices)
         {
             index.Remove(statement);
         }
     }
 
-    internal void Clear() => indices.Clear();
+    internal void Clear() => indices = [];
 
-    private StatementIndex<TRecord, (Principal?, TKey)> Build<TKey>(bool byIssuer, Func<TRecord, TKey> read)
-        where TKey : notnull
+    private IIndex<Held<TRecord>>? Find(int field, bool byIssuer)
     {
-        var index = new StatementIndex<TRecord, (Principal?, TKey)>(
-            new(core, held => (byIssuer ? held.Issuer : null, read(held.Record)))
-        );
-        foreach (var statement in unretired().OrderBy(held => held.Arrival))
+        foreach (var known in indices)
         {
-            index.Add(statement);
+            if (known.Field == field && known.ByIssuer == byIssuer)
+            {
+                return known.Index;
+            }
         }
 
+        return null;
+    }
+
+    private Index<Held<TRecord>, (Principal, TKey)> Build<TKey>(int field, bool byIssuer, Func<TRecord, TKey> read)
+        where TKey : notnull =>
+        Register(field, byIssuer, held => (byIssuer ? held.Issuer : default, read(held.Record)));
+
+    private Index<Held<TRecord>, TKey> Register<TKey>(int field, bool byIssuer, Func<Held<TRecord>, TKey> key)
+        where TKey : notnull
+    {
+        var index = new Index<Held<TRecord>, TKey>(core, key);
+        IIndex<Held<TRecord>> entries = index;
+        foreach (var statement in unretired().OrderBy(held => held.Arrival))
+        {
+            entries.Add(statement);
+        }
+
+        indices = [.. indices, (field, byIssuer, index)];
         return index;
     }
 }

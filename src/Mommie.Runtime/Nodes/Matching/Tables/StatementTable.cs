@@ -46,7 +46,14 @@ public abstract class StatementTable
 
     internal abstract void TakeOwn(WireStatement statement, IRecord record);
 
+    /// <summary>Carries out a RETIRE of one of the table's statements.</summary>
+    internal abstract void Remove(MatchElement statement);
+
     internal abstract WireStatement? Find(Statement statement);
+
+    internal abstract object? FindAtStart(ReadOnlySpan<byte> bytes, out int length);
+
+    internal abstract WireStatement? FindSource(object record);
 
     internal abstract ReadOnlyMemory<byte> Field(ReadOnlyMemory<byte> record, int field);
 }
@@ -57,22 +64,19 @@ public abstract class StatementTable
 public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     where TRecord : class, IRecord
 {
-    // Stands for the field of a RETIRE that fixes only the issuer.
-    private const int NoField = -2;
-
-    private readonly Dictionary<WireStatement, Held<TRecord>> statements = [];
+    private readonly Dictionary<StatementKey, Held<TRecord>> statements = [];
     private readonly ArrivalOrder<Held<TRecord>> ordered = new();
 
     // The node's own publications of which it is neither verifier nor auditor. Only RETIRE sees them.
-    private readonly Dictionary<WireStatement, Held<TRecord>> invisible = [];
+    private readonly Dictionary<StatementKey, Held<TRecord>> invisible = [];
     private readonly RetireIndices<TRecord> retireIndices;
     private readonly Dictionary<int, object> indices = [];
     private readonly Dictionary<int, Func<Said<TRecord>, bool>> filters = [];
-    private readonly List<IFollower<TRecord>> followers = [];
     private readonly NodeCore core;
     private readonly int number;
     private readonly Format<TRecord> format;
     private readonly DecodedRecords<TRecord> decoded;
+    private IIndex<Held<TRecord>>[] followers = [];
     private Func<Said<TRecord>, bool>? isDead;
     private bool keepsOwn;
 
@@ -86,7 +90,7 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         this.core = core;
         this.number = number;
         this.format = format;
-        decoded = new(format, core.Principals);
+        decoded = new(format, core);
         retireIndices = new(core, Unretired);
         core.Chunks?.Register(number, format, core.Principals);
     }
@@ -128,7 +132,16 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
 
     void ICollectable.Sweep()
     {
-        foreach (var held in ordered.Where(s => !AwaitsRetire(s) && IsDead(s)).ToList())
+        var dead = default(Bucket<Held<TRecord>>);
+        foreach (var slot in ordered.Slots)
+        {
+            if (slot.Element is { } held && !AwaitsRetire(held) && IsDead(held))
+            {
+                dead.Add(held);
+            }
+        }
+
+        foreach (var held in dead)
         {
             Remove(held);
             Evict(held);
@@ -158,9 +171,9 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     public Index<Held<TRecord>, TKey> IndexBy<TKey>(Func<Held<TRecord>, TKey> key)
         where TKey : notnull
     {
-        var index = new StatementIndex<TRecord, TKey>(new(core, key));
+        var index = new Index<Held<TRecord>, TKey>(core, key);
         Follow(index);
-        return index.Index;
+        return index;
     }
 
     /// <summary>The statements that say one value in a field; -1 is the whole record.</summary>
@@ -169,15 +182,15 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     /// <param name="read">Reads the field.</param>
     /// <param name="value">The value.</param>
     /// <returns>The statements.</returns>
-    internal IReadOnlyList<Held<TRecord>> With<TKey>(int field, Func<TRecord, TKey> read, TKey value)
+    internal Bucket<Held<TRecord>> With<TKey>(int field, Func<TRecord, TKey> read, TKey value)
         where TKey : notnull
     {
         if (!indices.TryGetValue(field, out var index))
         {
-            indices[field] = index = IndexBy(said => read(said.Record));
+            indices[field] = index = IndexByField(read);
         }
 
-        return ((Index<Held<TRecord>, TKey>)index)[value];
+        return ((Index<Held<TRecord>, TKey>)index).Find(value);
     }
 
     /// <summary>A PUBLISH of a body.</summary>
@@ -205,7 +218,7 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     /// <param name="condition">The pattern, on one statement.</param>
     /// <returns>The statements as they travel.</returns>
     public IEnumerable<WireStatement> Cited(Func<Said<TRecord>, bool> condition) =>
-        All.Where(s => core.Satisfies(condition, s.Said)).Select(s => s.Wire);
+        All.Where(s => core.Satisfies(condition, s)).Select(s => s.Wire);
 
     /// <summary>The statements held that satisfy a CITING pattern, looked for among those that say one value.</summary>
     /// <typeparam name="TKey">The type of the field.</typeparam>
@@ -220,8 +233,19 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         TKey value,
         Func<Said<TRecord>, bool> condition
     )
-        where TKey : notnull =>
-        With(field, read, value).Where(s => core.Satisfies(condition, s.Said)).Select(s => s.Wire);
+        where TKey : notnull
+    {
+        var cited = default(Bucket<WireStatement>);
+        foreach (var held in With(field, read, value))
+        {
+            if (core.Satisfies(condition, held))
+            {
+                cited.Add(held.Wire);
+            }
+        }
+
+        return cited.ToArray();
+    }
 
     /// <summary>A RETIRE of a body: the statements that satisfy its pattern leave the node when the firing ends.</summary>
     /// <param name="site">The number of the RETIRE.</param>
@@ -229,10 +253,23 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     /// <param name="isLasting">Whether the pattern reads no state: under <see cref="NodeCore.ReplaysFormat1"/> it then filters arrivals.</param>
     public void Retire(int site, Func<Said<TRecord>, bool> condition, bool isLasting)
     {
-        RetireAmong(core.ReplaysFormat2 ? All.Where(s => !s.IsRetired) : Unretired(), condition);
-        if (isLasting && core.ReplaysFormat1)
+        if (core.ReplaysFormat2)
         {
-            core.Then(() => filters[site] = condition);
+            RetireAsFormat2(site, condition, isLasting);
+            return;
+        }
+
+        foreach (var slot in ordered.Slots)
+        {
+            if (slot.Element is { IsRetired: false } held)
+            {
+                RetireIf(condition, held);
+            }
+        }
+
+        foreach (var (_, held) in invisible)
+        {
+            RetireIf(condition, held);
         }
     }
 
@@ -241,8 +278,17 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     /// <param name="site">As for <see cref="Retire"/>.</param>
     /// <param name="condition">The pattern, on one statement.</param>
     /// <param name="isLasting">As for <see cref="Retire"/>.</param>
-    public void RetireOf(Principal issuer, int site, Func<Said<TRecord>, bool> condition, bool isLasting) =>
-        RetireWith(issuer, NoField, _ => true, true, site, condition, isLasting);
+    public void RetireOf(Principal issuer, int site, Func<Said<TRecord>, bool> condition, bool isLasting)
+    {
+        if (core.ReplaysFormat2)
+        {
+            RetireAsFormat2(site, condition, isLasting);
+        }
+        else
+        {
+            RetireAmong(retireIndices.Find(issuer), condition);
+        }
+    }
 
     /// <summary>A RETIRE whose pattern fixes a field, and perhaps the issuer.</summary>
     /// <typeparam name="TKey">The type of the field.</typeparam>
@@ -266,7 +312,7 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     {
         if (core.ReplaysFormat2)
         {
-            Retire(site, condition, isLasting);
+            RetireAsFormat2(site, condition, isLasting);
         }
         else
         {
@@ -303,8 +349,8 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         held = new(statement, record, payer);
         if (
             !held.Said.IsVisibleTo(core.Me)
-            || (CanBeSaid is not null && !core.Satisfies(CanBeSaid, held.Said))
-            || (!cited && IsFiltered(held.Said))
+            || (CanBeSaid is not null && !core.Satisfies(CanBeSaid, held))
+            || (!cited && filters.Count > 0 && IsFiltered(held))
         )
         {
             return Intake.NotNeeded;
@@ -323,7 +369,7 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         }
 
         core.Witness?.Held(core.Me, StatementOf(held));
-        decoded.Remember(held);
+        decoded.Remember(statement, record, statements.Count);
         Add(held, wakes: !isDeadOnArrival);
         return Intake.Held;
     }
@@ -333,9 +379,14 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
 
     internal override void TakeOwn(WireStatement statement, IRecord record)
     {
-        if (statements.TryGetValue(statement, out var known) || IsWriteOnly)
+        if (IsWriteOnly)
         {
-            if (known is { IsRetired: true } && !core.ReplaysFormat2)
+            return;
+        }
+
+        if (statements.TryGetValue(statement, out var known))
+        {
+            if (known.IsRetired && !core.ReplaysFormat2)
             {
                 Revive(known);
             }
@@ -377,13 +428,13 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         ordered.Clear();
         invisible.Clear();
         retireIndices.Clear();
-        followers.ForEach(follower => follower.Clear());
+        Array.ForEach(followers, follower => follower.Clear());
     }
 
     internal override void Reinsert(IHeldStatement statement)
     {
         var held = (Held<TRecord>)statement;
-        held.ChargedJoins = null;
+        held.ChargedJoins = default;
         if (held.Said.IsVisibleTo(core.Me))
         {
             Add(held, wakes: true);
@@ -400,6 +451,13 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         return statements.ContainsKey(wire) ? wire : null;
     }
 
+    internal override object? FindAtStart(ReadOnlySpan<byte> bytes, out int length) =>
+        decoded.FindAtStart(bytes, out length);
+
+    internal override WireStatement? FindSource(object record) => decoded.FindSource(record);
+
+    internal override void Remove(MatchElement statement) => Remove((Held<TRecord>)statement);
+
     private static Statement StatementOf(Held<TRecord> held) =>
         new(held.Issuer, held.Said.Verifiers, held.Said.Auditors, held.Record);
 
@@ -413,11 +471,20 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         );
 
     private WireStatement Make(ValueSet<Principal> verifiers, Auditors auditors, TRecord record) =>
-        new(core.Me, core.Principals.Shared(verifiers), auditors, number, core.Encode(format, record));
+        new(
+            core.Me,
+            verifiers.Count == 1 ? verifiers.MemberAt(0).Singleton : verifiers,
+            auditors,
+            number,
+            core.Encode(format, record)
+        );
 
-    private void Follow(IFollower<TRecord> follower)
+    private Index<Held<TRecord>, TKey> IndexByField<TKey>(Func<TRecord, TKey> read)
+        where TKey : notnull => IndexBy(said => read(said.Record));
+
+    private void Follow(IIndex<Held<TRecord>> follower)
     {
-        followers.Add(follower);
+        followers = [.. followers, follower];
         foreach (var statement in All)
         {
             follower.Add(statement);
@@ -438,9 +505,9 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         }
 
         // A match that is tried at once may build an index, which then has the statement already.
-        for (int i = 0, count = followers.Count; i < count; i++)
+        foreach (var follower in followers)
         {
-            followers[i].Add(held);
+            follower.Add(held);
         }
 
         if (wakes)
@@ -481,8 +548,34 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
 
     private IEnumerable<Held<TRecord>> Unretired() => ordered.Where(s => !s.IsRetired).Concat(invisible.Values);
 
-    private void RetireAmong(IEnumerable<Held<TRecord>> candidates, Func<Said<TRecord>, bool> condition) =>
-        core.Retire([.. candidates.Where(s => core.Satisfies(condition, s.Said))], (Action<Held<TRecord>>)Remove);
+    private void RetireAsFormat2(int site, Func<Said<TRecord>, bool> condition, bool isLasting)
+    {
+        foreach (var held in All.Where(s => !s.IsRetired))
+        {
+            RetireIf(condition, held);
+        }
+
+        if (isLasting && core.ReplaysFormat1)
+        {
+            core.Then(() => filters[site] = condition);
+        }
+    }
+
+    private void RetireAmong(Bucket<Held<TRecord>> candidates, Func<Said<TRecord>, bool> condition)
+    {
+        foreach (var held in candidates)
+        {
+            RetireIf(condition, held);
+        }
+    }
+
+    private void RetireIf(Func<Said<TRecord>, bool> condition, Held<TRecord> held)
+    {
+        if (core.Satisfies(condition, held))
+        {
+            core.Retire(this, held, held.Wire);
+        }
+    }
 
     private void Remove(Held<TRecord> statement)
     {
@@ -495,7 +588,7 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         statement.IsRetired = true;
         retireIndices.Remove(statement);
         core.JoinQuotas.Refund(statement);
-        if (!invisible.Remove(statement.Wire) && !KeepsRetired)
+        if (!(invisible.Count > 0 && invisible.Remove(statement.Wire)) && !KeepsRetired)
         {
             Evict(statement);
         }
@@ -516,11 +609,11 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         }
     }
 
-    private bool IsFiltered(Said<TRecord> said)
+    private bool IsFiltered(Held<TRecord> held)
     {
         foreach (var (_, filter) in filters)
         {
-            if (core.Satisfies(filter, said))
+            if (core.Satisfies(filter, held))
             {
                 return true;
             }

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Runtime.InteropServices;
 
 namespace Mommie.Runtime.Nodes.Matching;
 
@@ -11,17 +12,13 @@ namespace Mommie.Runtime.Nodes.Matching;
 public sealed class Thresholds<TKey> : Waiting
     where TKey : notnull
 {
-    private const int MinSweep = 16;
-
-    private readonly Dictionary<TKey, PriorityQueue<(Match Match, int Ticket), (long Rank, long Order)>> waiting = [];
-    private readonly List<(Match Match, int Ticket, (long, long) Priority)> woken = [];
+    private readonly Dictionary<TKey, PriorityQueue<Place, Priority>> waiting = [];
+    private readonly ThresholdQueues queues;
     private readonly Func<TKey, long> bound;
-    private readonly Func<long, long, bool> holds;
-    private readonly bool isLargestFirst;
     private readonly Func<ValueMap<TKey, long>>? bounds;
+    private readonly List<int> changed = [];
     private ValueMap<TKey, long>? seen;
-    private long added;
-    private int addsUntilSweep = MinSweep;
+    private int addsUntilSweep = ThresholdQueues.MinSweep;
 
     /// <summary>Waits for the bound of a condition.</summary>
     /// <param name="core">The node.</param>
@@ -39,8 +36,7 @@ public sealed class Thresholds<TKey> : Waiting
         : base(core, isPermanent: true)
     {
         this.bound = bound;
-        this.holds = holds;
-        this.isLargestFirst = isLargestFirst;
+        queues = new(core, holds, isLargestFirst);
         foreach (var change in changes)
         {
             change.Follow(this);
@@ -91,26 +87,15 @@ public sealed class Thresholds<TKey> : Waiting
             Sweep();
         }
 
-        if (!waiting.TryGetValue(key, out var queue))
-        {
-            waiting[key] = queue = new();
-        }
-
-        // In old logs the heap's history orders equal numbers, so a replay sweeps when the original run did.
-        if (Core.ReplaysFormat2 && queue.Count >= MinSweep && queue.Count == queue.EnsureCapacity(0))
-        {
-            Sweep(queue);
-        }
-
-        var order = Core.ReplaysFormat2 ? 0 : ++added;
-        queue.Enqueue((match, match.Enlist()), (isLargestFirst ? ~number : number, order));
+        ref var queue = ref CollectionsMarshal.GetValueRefOrAddDefault(waiting, key, out _);
+        queues.Add(queue ??= queues.Rent(), match, number);
     }
 
     internal override void Clear()
     {
         base.Clear();
         waiting.Clear();
-        (seen, addsUntilSweep) = (null, MinSweep);
+        (seen, addsUntilSweep) = (null, ThresholdQueues.MinSweep);
     }
 
     // Also drops the keys at which nothing waits any more.
@@ -119,71 +104,57 @@ public sealed class Thresholds<TKey> : Waiting
         var left = 0;
         foreach (var (key, queue) in waiting)
         {
-            Sweep(queue);
+            queues.Sweep(queue);
             left += queue.Count;
             if (queue.Count == 0)
             {
                 waiting.Remove(key);
+                queues.Return(queue);
             }
         }
 
-        addsUntilSweep = MinSweep + left;
+        addsUntilSweep = ThresholdQueues.MinSweep + left;
         return left;
     }
 
     private protected override void WakeAll()
     {
         (var before, seen) = (seen, bounds?.Invoke());
-        var changed = before is null || waiting.Count == 0 ? null : seen!.ChangedKeys(before);
-
-        // In old logs several keys are woken in the order of the table.
-        var isKnown = changed is not null && (changed.Count == 1 || !Core.ReplaysFormat2);
-        foreach (var key in isKnown ? changed! : waiting.Keys.AsEnumerable())
-        {
-            if (waiting.TryGetValue(key, out var queue))
-            {
-                Wake(key, queue);
-            }
-        }
-
-        if (!Core.ReplaysFormat2)
-        {
-            // The order of the keys depends on which have been swept.
-            woken.Sort((a, b) => a.Priority.CompareTo(b.Priority));
-        }
-
-        foreach (var (match, ticket, _) in woken)
-        {
-            Consider(match, ticket);
-        }
-
-        woken.Clear();
-    }
-
-    private void Sweep(PriorityQueue<(Match Match, int Ticket), (long Rank, long Order)> queue)
-    {
-        var left = queue.UnorderedItems.Where(w => !Core.IsStale(w.Element.Match, w.Element.Ticket)).ToList();
-        queue.Clear();
-        queue.EnsureCapacity(2 * left.Count);
-        queue.EnqueueRange(left);
-    }
-
-    private void Wake(TKey key, PriorityQueue<(Match Match, int Ticket), (long Rank, long Order)> queue)
-    {
-        if (queue.Count == 0)
+        if (waiting.Count == 0)
         {
             return;
         }
 
-        // A bound without a value ends every delay that depends on it.
-        var hasValue = Core.TryValue(bound, key, out var now);
-        while (
-            queue.TryPeek(out var next, out var priority)
-            && (!hasValue || holds(isLargestFirst ? ~priority.Rank : priority.Rank, now))
-        )
+        // In old logs several keys are woken in the order of the table.
+        changed.Clear();
+        if (before is not null && seen!.TryAddChanges(before, changed) && (changed.Count == 1 || !Core.ReplaysFormat2))
         {
-            queue.Dequeue();
-            woken.Add((next.Match, next.Ticket, priority));
+            foreach (var position in changed)
+            {
+                var key = seen.KeyAt(position);
+                if (waiting.TryGetValue(key, out var queue))
+                {
+                    TakeDue(key, queue);
+                }
+            }
+        }
+        else
+        {
+            foreach (var (key, queue) in waiting)
+            {
+                TakeDue(key, queue);
+            }
+        }
+
+        queues.WakeTaken();
+    }
+
+    // A bound without a value ends every delay that depends on it.
+    private void TakeDue(TKey key, PriorityQueue<Place, Priority> queue)
+    {
+        if (queue.Count > 0)
+        {
+            queues.TakeDue(queue, Core.TryValue(bound, key, out var now) ? now : null);
         }
     }
 }

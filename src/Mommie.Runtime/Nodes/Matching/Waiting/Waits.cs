@@ -44,15 +44,6 @@ public abstract class Waiting
     }
 
     private protected abstract void WakeAll();
-
-    // A match may wait at several places: the ticket tells whether it was woken at another one since.
-    private protected void Consider(Match match, int ticket)
-    {
-        if (match.Ticket == ticket)
-        {
-            Core.Consider(match);
-        }
-    }
 }
 
 /// <summary>
@@ -64,10 +55,21 @@ public sealed class Waits : Waiting
 {
     private const int MinSweep = 16;
 
-    // Each group of statements has one of these for as long as it is held, and mostly nobody waits there.
+    // Places that their matches have left are dropped from the end of the list after this many additions. Otherwise a long
+    // list would keep those matches and their statements alive until its next sweep, long enough for the GC to promote them.
+    private const int TrimPeriod = 256;
+    private const int MaxKeptCapacity = 1024;
+
+    // Each group of statements may have one of these for as long as it is held.
     private Waiting[] followers = [];
-    private List<(Match Match, int Ticket)>? waiting;
+    private Place[] places = [];
+    private int count;
+
+    // Places left by the last sweep plus those added since, trimmed or not. Trimming must not move the next sweep: sweeps also
+    // drop the matches of retired statements, which a citation can revive.
+    private int entered;
     private int sweepAt = MinSweep;
+    private bool isAwaited;
 
     /// <summary>Makes a list that lasts as long as its node.</summary>
     /// <param name="core">The node.</param>
@@ -80,7 +82,7 @@ public sealed class Waits : Waiting
     /// <summary>What the matches wait for has changed: they are tried again before anything else fires.</summary>
     public void Changed()
     {
-        if (waiting is not null)
+        if (isAwaited)
         {
             Mark();
         }
@@ -96,37 +98,75 @@ public sealed class Waits : Waiting
     internal override void Clear()
     {
         base.Clear();
-        (waiting, sweepAt) = (null, MinSweep);
+        (places, count, entered, sweepAt, isAwaited) = ([], 0, 0, MinSweep, false);
     }
 
     internal override int Sweep()
     {
-        waiting?.RemoveAll(w => Core.IsStale(w.Match, w.Ticket));
-        var left = waiting?.Count ?? 0;
-        sweepAt = Math.Max(MinSweep, 2 * left);
-        return left;
+        DropStale(from: 0, dropsGone: true);
+        (entered, sweepAt) = (count, Math.Max(MinSweep, 2 * count));
+        return count;
     }
 
     internal void Follow(Waiting follower) => followers = [.. followers, follower];
 
     internal void Add(Match match)
     {
-        waiting ??= new(1);
-        if (waiting.Count >= sweepAt)
+        if (entered >= sweepAt)
         {
             Sweep();
         }
+        else if (entered % TrimPeriod == TrimPeriod - 1)
+        {
+            DropStale(Math.Max(0, count - (2 * TrimPeriod)), dropsGone: false);
+        }
 
-        waiting.Add((match, match.Enlist()));
+        if (count == places.Length)
+        {
+            Array.Resize(ref places, Math.Max(1, 2 * count));
+        }
+
+        places[count++] = new(match, match.Enlist());
+        entered++;
+        isAwaited = true;
     }
 
     private protected override void WakeAll()
     {
-        var woken = waiting ?? [];
-        waiting = null;
-        foreach (var (match, ticket) in woken)
+        foreach (ref var place in places.AsSpan(0, count))
         {
-            Consider(match, ticket);
+            Core.Wake(place);
+            place = default;
+        }
+
+        (count, entered, isAwaited) = (0, 0, false);
+        if (places.Length > MaxKeptCapacity)
+        {
+            places = [];
         }
     }
+
+    private void DropStale(int from, bool dropsGone)
+    {
+        var kept = from;
+        for (var i = from; i < count; i++)
+        {
+            var (match, ticket) = places[i];
+            if (dropsGone ? !Core.IsStale(match, ticket) : match.Ticket == ticket)
+            {
+                if (kept < i)
+                {
+                    places[kept] = places[i];
+                }
+
+                kept++;
+            }
+        }
+
+        places.AsSpan(kept, count - kept).Clear();
+        count = kept;
+    }
 }
+
+/// <summary>A match in a wait list, with the ticket under which it waits there.</summary>
+internal readonly record struct Place(Match Match, int Ticket);

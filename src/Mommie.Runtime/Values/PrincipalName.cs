@@ -1,0 +1,63 @@
+using System.Collections.Concurrent;
+
+namespace Mommie.Runtime;
+
+/// <summary>The interned name of a principal, so that principals are compared by reference and hashed once.</summary>
+/// <remarks>
+/// A stranger can choose the name in a handshake, so the table is bounded. It never shrinks: a name that it refuses once it
+/// always refuses, and such names are compared by their text.
+/// </remarks>
+internal sealed class PrincipalName
+{
+    internal const int MaxInternedLength = 128;
+    private const int MaxInterned = 1 << 16;
+
+    private static readonly ConcurrentDictionary<string, PrincipalName> Interned = new(StringComparer.Ordinal);
+    private static readonly Lock Interning = new();
+    private static int count;
+
+    private PrincipalName(string text, bool isInterned)
+    {
+        (Text, IsInterned) = (text, isInterned);
+        var hash = 2166136261;
+        foreach (var letter in text)
+        {
+            hash = unchecked((hash ^ letter) * 16777619);
+        }
+
+        Hash = unchecked((int)hash);
+    }
+
+    internal string Text { get; }
+
+    internal bool IsInterned { get; }
+
+    internal int Hash { get; }
+
+    /// <summary>The set of this principal alone, once it has been asked for.</summary>
+    internal ValueSet<Principal>? Singleton { get; set; }
+
+    internal static PrincipalName? Of(string? text) =>
+        text is null ? null
+        : Interned.TryGetValue(text, out var known) ? known
+        : Intern(text);
+
+    private static PrincipalName Intern(string text)
+    {
+        lock (Interning)
+        {
+            if (Interned.TryGetValue(text, out var known))
+            {
+                return known;
+            }
+
+            if (text.Length > MaxInternedLength || count == MaxInterned)
+            {
+                return new(text, isInterned: false);
+            }
+
+            count++;
+            return Interned[text] = new(text, isInterned: true);
+        }
+    }
+}
