@@ -37,10 +37,11 @@ def mommie(*arguments: object) -> dict | None:
     return None
 
 
-def optimize(program: Path, template: Path, clients: int, directory: Path) -> tuple[Path, float]:
-    """The optimized file, and the seconds that the search took."""
+def optimize(program: Path, template: Path, clients: int, chosen: Path) -> float:
+    """Writes the optimized file, and returns the seconds that the search took."""
     fixed = re.sub(r"\[(Authentication|Non-repudiation|Dissemination|Batching)\][^[]*", "", template.read_text())
-    source, chosen = directory / "open.deploy", directory / "optimized.deploy"
+    source = chosen.with_name("open.deploy")
+    source.parent.mkdir(parents=True, exist_ok=True)
     source.write_text(fixed + "\n[Authentication]\n  * -> * : ?;\n")
     start = time.monotonic()
     report = mommie("optimize", program, "--deployment", source, "--clients", clients, "-o", chosen)
@@ -48,12 +49,12 @@ def optimize(program: Path, template: Path, clients: int, directory: Path) -> tu
         sys.exit(1)
     for line in report["decisions"]:
         print(f"  [{line['section']}] {line['subject']} : {line['value']}")
-    return chosen, time.monotonic() - start
+    return time.monotonic() - start
 
 
 def run(program: Path, deployment: Path, clients: int, seconds: float) -> tuple[float, float]:
     """Requests per second in the second half of a run, and CPU microseconds per request in all of it."""
-    report = mommie("run", program, "--deployment", deployment, "--clients", clients, "--seconds", seconds, "--room", "1G")
+    report = mommie("run", program, "--deployment", deployment, "--clients", clients, "--seconds", seconds)
     if report is None:
         return 0, float("nan")
     late = [i for i in report["timeline"] if seconds / 2 <= i["start"] < seconds]
@@ -67,21 +68,29 @@ def compare(name: str, clients: int, options: argparse.Namespace) -> bool:
     program = specs / f"{name}.mommie"
     rivals = [specs / f"{d}.deploy" for d in committed if not options.only or d in options.only or d == committed[0]]
     print(f"{name}, {clients} client{'s' if clients > 1 else ''}", flush=True)
-    with tempfile.TemporaryDirectory() as directory:
-        chosen, search = optimize(program, rivals[0], clients, Path(directory))
-        runs = {deployment: [] for deployment in [chosen, *rivals]}
-        for _ in range(options.rounds):
-            for deployment, figures in runs.items():
-                figures.append(run(program, deployment, clients, options.seconds))
+    chosen = options.keep.resolve() / f"{name}-{clients}" / "optimized.deploy"
+    if not chosen.exists():
+        search = optimize(program, rivals[0], clients, chosen)
+        print(f"  found in {search:.0f} s", flush=True)
+        if search > LONGEST_SEARCH:
+            return False
+    return options.rounds == 0 or race(program, [chosen, *rivals], clients, options)
+
+
+def race(program: Path, deployments: list[Path], clients: int, options: argparse.Namespace) -> bool:
+    runs = {deployment: [] for deployment in deployments}
+    for _ in range(options.rounds):
+        for deployment, figures in runs.items():
+            figures.append(run(program, deployment, clients, options.seconds))
     throughput = {d.stem: statistics.median(t for t, _ in figures) for d, figures in runs.items()}
     for deployment, figures in runs.items():
         cpu = statistics.median(c for _, c in figures)
         print(f"  {deployment.stem:14}{throughput[deployment.stem]:9,.0f} requests/s{cpu:9,.0f} us of CPU per request")
     own = throughput.pop("optimized")
     best = max(throughput, key=throughput.get)
-    print(f"  {own / max(throughput[best], 1):.2f}x {best}, found in {search:.0f} s", flush=True)
-    doubles = (name, clients) != ("Pbft", 64) or own >= 2 * throughput["mixed"]
-    return own > 0 and own >= TOLERANCE * throughput[best] and doubles and search <= LONGEST_SEARCH
+    print(f"  {own / max(throughput[best], 1):.2f}x {best}", flush=True)
+    doubles = (program.stem, clients) != ("Pbft", 64) or own >= 2 * throughput["mixed"]
+    return own > 0 and own >= TOLERANCE * throughput[best] and doubles
 
 
 def main() -> int:
@@ -89,13 +98,16 @@ def main() -> int:
     parser.add_argument("programs", nargs="*", metavar="PROGRAM", help=f"of {', '.join(PROGRAMS)} (default: the first three)")
     parser.add_argument("--clients", type=int, nargs="+", default=[1, 64], help="the loads (default: %(default)s)")
     parser.add_argument("--seconds", type=float, default=10, help="the length of a run (default: %(default)s)")
-    parser.add_argument("--rounds", type=int, default=3, help="interleaved runs of each deployment (default: %(default)s)")
+    parser.add_argument("--rounds", type=int, default=3, help="interleaved runs of each; 0 only searches (default: %(default)s)")
     parser.add_argument("--only", nargs="+", metavar="DEPLOYMENT", help="compare with these and each program's first")
+    parser.add_argument("--keep", type=Path, metavar="DIR", help="keep the optimized files here, and reuse those that exist")
     options = parser.parse_args()
     if unknown := [name for name in options.programs if name not in PROGRAMS]:
         parser.error(f"unknown program {unknown[0]}")
     names = options.programs or list(PROGRAMS)[:3]
-    results = [compare(name, clients, options) for name in names for clients in options.clients]
+    with tempfile.TemporaryDirectory() as scratch:
+        options.keep = options.keep or Path(scratch)
+        results = [compare(name, clients, options) for name in names for clients in options.clients]
     return 0 if all(results) else 1
 
 

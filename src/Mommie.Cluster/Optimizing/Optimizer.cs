@@ -12,12 +12,14 @@ namespace Mommie.Cluster.Optimizing;
 /// <summary>What <c>mommie optimize</c> is asked to do.</summary>
 /// <param name="Program">The program.</param>
 /// <param name="Deployment">The deployment, which may contain <c>?</c>.</param>
+/// <param name="Output">The file that the result is for.</param>
 /// <param name="Objective">What is minimised.</param>
 /// <param name="Preparation">Members, timeouts, solver and custom mechanisms.</param>
 /// <param name="Workload">The calls, as for <c>run</c>.</param>
 internal sealed record OptimizationTask(
     SourceText Program,
     SourceText Deployment,
+    string Output,
     Objective Objective,
     PreparationOptions Preparation,
     RunOptions Workload
@@ -143,7 +145,6 @@ internal sealed class Optimizer(RunContext context, OptimizationTask task, strin
         }
 
         var text = TextOf(chosen);
-        Prove(text);
         var why = reasons.For(chosen);
         return new()
         {
@@ -173,7 +174,7 @@ internal sealed class Optimizer(RunContext context, OptimizationTask task, strin
                     )),
             ],
             Prices = prices,
-            Diagnostics = [],
+            Diagnostics = Prove(text),
         };
 
         bool LostOnThroughput(Trial trial) =>
@@ -215,15 +216,16 @@ internal sealed class Optimizer(RunContext context, OptimizationTask task, strin
         }
     }
 
-    // The search proves drafts. This proves the very text that is written.
-    private void Prove(string text)
+    // The search proves drafts. This proves the very text that is written, and returns its warnings.
+    private List<Diagnostic> Prove(string text)
     {
-        var result = new SourceText(task.Deployment.Path, text);
+        var result = new SourceText(task.Output, text);
         var prepared = Preparation.Prepare(task.Program, result, task.Preparation, context.Progress, context.Cancel);
         if (prepared.Plan is not { Verdict: "proved" })
             throw new InvalidOperationException(
                 $"the chosen deployment is not proved: {string.Join("; ", prepared.Diagnostics.Select(d => d.Message))}"
             );
+        return [.. prepared.Diagnostics.Where(d => d.Severity == Severity.Warning)];
     }
 
     private sealed class Simulations(LoadedProgram loaded, Workload workload, CancellationToken cancel)

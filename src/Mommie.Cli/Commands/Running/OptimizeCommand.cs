@@ -48,6 +48,7 @@ internal static class OptimizeCommand
                     var task = new OptimizationTask(
                         session.Files.Read(parse.GetRequiredValue(program)),
                         session.Files.Read(parse.GetRequiredValue(plan.Deployment)),
+                        parse.GetRequiredValue(output),
                         Enum.Parse<Objective>(parse.GetRequiredValue(objective), ignoreCase: true),
                         plan.Read(parse),
                         run.ReadWorkload(parse)
@@ -55,15 +56,16 @@ internal static class OptimizeCommand
                     {
                         NodeHost = parse.GetValue(measure) ? typeof(Program).Assembly.Location : null,
                     };
-                    return Optimize(session, renderer, task, parse.GetRequiredValue(output));
+                    return Optimize(session, renderer, task);
                 }
             )
         );
         return command;
     }
 
-    private static ExitCode Optimize(Session session, IRenderer renderer, OptimizationTask task, string output)
+    private static ExitCode Optimize(Session session, IRenderer renderer, OptimizationTask task)
     {
+        var output = task.Output;
         // Other commands tell a deployment by its extension, and a slip must not overwrite the program.
         if (!output.EndsWith(".deploy", StringComparison.Ordinal))
             throw new InputException(

@@ -1,0 +1,97 @@
+using Mommie.Api;
+using Mommie.Cluster;
+using Mommie.Cluster.Optimizing;
+using Mommie.Simulation.Costing;
+using Mommie.Tooling.Input;
+using Xunit;
+
+namespace Mommie.Cli.Tests.Optimizing;
+
+/// <summary>What the optimizer chooses at fixed prices, which make it deterministic.</summary>
+public sealed class SearchTests
+{
+    private static readonly Prices Usual = new(
+        new Dictionary<string, TokenPrice>
+        {
+            ["HMAC-SHA256"] = new(1, 1, 32),
+            ["HMAC-SHA512"] = new(2, 2, 64),
+            ["KEYED-BLAKE2b"] = new(1, 1, 32),
+            ["ED25519"] = new(50, 150, 64),
+            ["ECDSA-P256"] = new(60, 200, 64),
+            ["RSA"] = new(2000, 150, 256),
+            ["RSA-3072"] = new(5000, 300, 384),
+        },
+        Message: 10,
+        Byte: 0.001,
+        HashedByte: 0.001,
+        Step: 5,
+        Cores: 2
+    );
+
+    [Fact]
+    public void Many_clients_get_batches_that_share_a_signature()
+    {
+        var report = Optimize(Objective.Cpu, clients: 16);
+        Assert.Matches(@"\[Batching\]\n  K -> S : 64 / \w+;  // .*without it, CPU \+\d\d+%\n\z", report.Text);
+        var start = report.Alternatives.Single(a => a.IsBaseline).Estimated!;
+        Assert.Equal(4, start.Messages);
+        Assert.True(report.Alternatives[0].Estimated!.Cpu < 0.6 * start.Cpu);
+        Assert.Contains(
+            report.Alternatives,
+            a => a.Obstacle?.StartsWith("COVER of Order", StringComparison.Ordinal) == true
+        );
+    }
+
+    [Fact]
+    public void One_client_never_waits_for_a_batch_and_gets_the_mechanism_that_is_cheap_here()
+    {
+        TestTier.SkipUnlessLong("it is a second search");
+        var tokens = new Dictionary<string, TokenPrice>(Usual.Tokens) { ["RSA"] = new(20, 10, 256) };
+        var report = Optimize(Objective.Cpu, clients: 1, prices: Usual with { Tokens = tokens });
+        Assert.DoesNotContain("[Batching]", report.Text);
+        Assert.Contains("K -> * : RSA;", report.Text);
+    }
+
+    [Fact]
+    public void Large_fields_become_digests_for_bytes()
+    {
+        TestTier.SkipUnlessLong("it is a third search");
+        var report = Optimize(Objective.Bytes, clients: 1, call: $"buy {new string('x', 1000)}#");
+        Assert.Contains("Order.ask : Digest(SHA-256);", report.Text);
+        Assert.DoesNotContain("Ask.item", report.Text);
+    }
+
+    [Fact]
+    public void Equal_prices_give_equal_files()
+    {
+        TestTier.SkipUnlessLong("it searches twice");
+        Assert.Equal(Optimize(Objective.Latency, clients: 8).Text, Optimize(Objective.Latency, clients: 8).Text);
+    }
+
+    private static OptimizationReport Optimize(
+        Objective objective,
+        int clients,
+        string? call = null,
+        Prices? prices = null
+    )
+    {
+        using var scratch = new Scratch();
+        using var progress = new Cli.Rendering.ProgressLine(new Terminal());
+        var task = new OptimizationTask(
+            new(scratch.PathOf("Shop.mommie"), Shop.Program),
+            new("open.deploy", TestTier.Size(Shop.Authenticated, Shop.Open)),
+            "fast.deploy",
+            objective,
+            new() { Plan = new PlanOptions(), FirstAddress = null },
+            new() { Clients = clients, Call = call }
+        )
+        {
+            Prices = prices ?? Usual,
+        };
+        var cancel = TestContext.Current.CancellationToken;
+        var context = new RunContext(new Files(Stream.Null), new Terminal().Variable, progress, cancel);
+        var (report, diagnostics, _) = new Optimizer(context, task, scratch.Root).Run();
+        Assert.Empty(diagnostics);
+        return report!;
+    }
+}
