@@ -87,6 +87,9 @@ internal sealed class CostedRun : IDisposable
                 MeteredNode.Connect(all[i], all[j]);
             }
         }
+
+        // Handshakes are no part of any call.
+        all.ForEach(node => node.Charge(machine.Prices, new()));
     }
 
     private Estimate Play(IReadOnlyList<ScriptStep> script)

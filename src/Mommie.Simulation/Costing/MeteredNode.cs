@@ -1,3 +1,4 @@
+using System.Buffers;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Connections;
@@ -52,10 +53,13 @@ internal sealed class MeteredNode : INetwork, IDisposable
     internal string? Failure { get; set; }
 
     /// <summary>Links two nodes if the deployment lets them talk.</summary>
+    /// <exception cref="WorkloadException">Their handshake would fail.</exception>
     internal static void Connect(MeteredNode one, MeteredNode other)
     {
         if (one.identity.Knows(other.Node.Me))
         {
+            one.IdentifyTo(other);
+            other.IdentifyTo(one);
             var (there, back) = (one.LinkTo(other), other.LinkTo(one));
             (there.Other, back.Other) = (back, there);
             one.Node.Connected(there);
@@ -123,6 +127,22 @@ internal sealed class MeteredNode : INetwork, IDisposable
         }
 
         return cost;
+    }
+
+    // Proofs do not cover the handshake: a signature in one direction alone leaves the receiver without a key.
+    private void IdentifyTo(MeteredNode other)
+    {
+        if (identity.NeedsChannel(other.Node.Me))
+        {
+            return;
+        }
+
+        var proof = new ArrayBufferWriter<byte>();
+        notary.Identify("challenge"u8, other.Node.Me, proof);
+        if (!other.notary.Recognise("challenge"u8, Node.Me, proof.WrittenSpan))
+        {
+            throw new WorkloadException($"{Node.Me} has no key to authenticate its connection with {other.Node.Me}");
+        }
     }
 
     private MeteredLink LinkTo(MeteredNode other) =>

@@ -50,6 +50,9 @@ public sealed class SearchTests
         var report = Optimize(Objective.Cpu, clients: 1, prices: Usual with { Tokens = tokens });
         Assert.DoesNotContain("[Batching]", report.Text);
         Assert.Contains("K -> * : RSA;", report.Text);
+        // That signature alone would be proved and cheaper, but the store could not connect.
+        var signedOnly = report.Alternatives.Single(a => a.Changes is [{ Subject: "K -> S", Value: "RSA" }]);
+        Assert.Contains("s1 has no key", signedOnly.Obstacle);
     }
 
     [Fact]
