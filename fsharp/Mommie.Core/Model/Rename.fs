@@ -3,102 +3,13 @@ module Mommie.Core.Model.Rename
 
 open Mommie.Core.Model.Tree
 
-let private binder (f: string -> string) (b: Binder) = { b with Name = f b.Name }
+let private binder (f: string -> string) = Rewrite.binder (Rewrite.renaming f)
 
-let rec expr (f: string -> string) (e: Expr) : Expr =
-    let one = expr f
-    let all = List.map one
+let private generator (f: string -> string) = Rewrite.generator (Rewrite.renaming f)
 
-    let node =
-        match e.Node with
-        | IntLiteral _
-        | StringLiteral _
-        | BoolLiteral _
-        | Nil
-        | EnumMember _
-        | Me
-        | Issuer
-        | NoOneSet
-        | AnyoneSet
-        | RoleSet _
-        | Constant _
-        | PrincipalAtom _
-        | OpaqueAtom _
-        | Variable _ -> e.Node
-        | Local x -> Local(f x)
-        | NodeVariable(n, r, x) -> NodeVariable(one n, r, x)
-        | CallFunction(g, args) -> CallFunction(g, all args)
-        | CallNodeFunction(r, g, args) -> CallNodeFunction(r, g, all args)
-        | CallPure(g, args) -> CallPure(g, all args)
-        | CallReads(g, args) -> CallReads(g, all args)
-        | MakeRecord(r, args) -> MakeRecord(r, all args)
-        | BuiltinCall(b, args) -> BuiltinCall(b, all args)
-        | Unary(o, a) -> Unary(o, one a)
-        | Binary(o, a, b) -> Binary(o, one a, one b)
-        | Quantified(q, gs, body) -> Quantified(q, List.map (generator f) gs, one body)
-        | Choose(g, body) -> Choose(generator f g, one body)
-        | Let(b, value, body) -> Let(binder f b, one value, one body)
-        | IfThenElse(a, b, c) -> IfThenElse(one a, one b, one c)
-        | Always a -> Always(one a)
-        | Eventually a -> Eventually(one a)
-        | LeadsTo(a, b) -> LeadsTo(one a, one b)
-        | Field(a, x, i) -> Field(one a, x, i)
-        | TupleItem(a, i) -> TupleItem(one a, i)
-        | MapAt(a, b) -> MapAt(one a, one b)
-        | SeqAt(a, b) -> SeqAt(one a, one b)
-        | With(a, changes) -> With(one a, changes |> List.map (fun (x, i, value) -> x, i, one value))
-        | Tuple items -> Tuple(all items)
-        | SetLiteral items -> SetLiteral(all items)
-        | SeqLiteral items -> SeqLiteral(all items)
-        | SetComprehension(item, qs) -> SetComprehension(one item, List.map (qualifier f) qs)
-        | MapLiteral pairs -> MapLiteral(pairs |> List.map (fun (k, value) -> one k, one value))
-        | MapComprehension(k, value, qs) -> MapComprehension(one k, one value, List.map (qualifier f) qs)
-        | Known p -> Known(pattern f p)
-        | Published p -> Published(pattern f p)
+let private pattern (f: string -> string) = Rewrite.pattern (Rewrite.renaming f)
 
-    { e with Node = node }
-
-and private generator f (g: Generator) : Generator =
-    {
-        Binder = binder f g.Binder
-        Source = expr f g.Source
-    }
-
-and private qualifier f q =
-    match q with
-    | Generate g -> Generate(generator f g)
-    | Condition e -> Condition(expr f e)
-    | FromKnown p -> FromKnown(pattern f p)
-    | FromPublished p -> FromPublished(pattern f p)
-
-and pattern (f: string -> string) (p: Pattern) : Pattern =
-    { p with
-        Issuer =
-            match p.Issuer with
-            | AnyIssuer -> AnyIssuer
-            | ThePrincipal e -> ThePrincipal(expr f e)
-            | OneOf(b, e) -> OneOf(binder f b, expr f e)
-            | AllOf e -> AllOf(expr f e)
-            | AtLeast(b, s, n) -> AtLeast(Option.map (binder f) b, expr f s, expr f n)
-            | ExactlyMany(b, s, n) -> ExactlyMany(binder f b, expr f s, expr f n)
-        Auditor =
-            match p.Auditor with
-            | NoAuditor -> NoAuditor
-            | UniversallyAuditable -> UniversallyAuditable
-            | AllAuditors e -> AllAuditors(expr f e)
-        Binder = Option.map (binder f) p.Binder
-        Fields =
-            p.Fields
-            |> List.map (fun x ->
-                match x with
-                | Equals e -> Equals(expr f e)
-                | MultivalentSame e -> MultivalentSame(expr f e)
-                | MultivalentBind b -> MultivalentBind(binder f b)
-                | Univalent
-                | Multivalent -> x)
-        Is = List.map (expr f) p.Is
-        Where = List.map (expr f) p.Where
-    }
+let expr (f: string -> string) : Expr -> Expr = Rewrite.expr (Rewrite.renaming f)
 
 let rec private citation f c =
     match c with
