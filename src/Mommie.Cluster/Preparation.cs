@@ -160,7 +160,10 @@ internal static class Preparation
                     l.From,
                     l.To,
                     [.. l.Stages.Select(StageOf)]
-                ))
+                )
+                {
+                    Until = l.Until,
+                })
             ),
             Batching = Some(plan.Batching.Select(l => new PlanBatching(l.Record, l.From, l.To, l.Count, l.Delay))),
             Digests = Some(plan.Digests.Select(d => new PlanDigest(d.Record, d.Field, d.Content, d.Hash))),

@@ -211,7 +211,7 @@ internal static class Samples
                 ),
             ],
             [Violated, Holds, Undecided],
-            [new DeploymentReport("lan.deploy", "lan", ProofVerdict.Refuted, 0.3, [Refuted, Proved], [])],
+            [new DeploymentReport("lan.deploy", "lan", ProofVerdict.Refuted, 0.3, [Refuted, Proved], [], [])],
             null,
             ["Replica.Suspect"],
             false

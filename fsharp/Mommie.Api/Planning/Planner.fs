@@ -131,6 +131,7 @@ type Planner =
                         From = Convert.strings l.From
                         To = Convert.strings l.To
                         Stages = Convert.list stage l.Stages
+                        Until = l.Until
                     })
             Batching =
                 plan.Batching

@@ -80,6 +80,8 @@ type PlannedDissemination =
         From: IReadOnlyList<string>
         To: IReadOnlyList<string>
         Stages: IReadOnlyList<PlannedStage>
+        /// Whether delivery stops when the publisher's UNTIL holds.
+        Until: bool
     }
 
 /// Batches of what some publish to others.

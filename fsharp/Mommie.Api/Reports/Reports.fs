@@ -255,6 +255,29 @@ type ObligationReport =
         Messages: IReadOnlyList<AttackMessage>
     }
 
+/// A PROPERTY, and a MODEL that checks it.
+type UntilCheck =
+    {
+        Property: string
+        Model: string
+        /// By INPUT: how many calls the MODEL allows at all nodes together; null if that is not known.
+        Calls: IReadOnlyList<KeyValuePair<string, System.Nullable<int64>>>
+        /// The MODEL's verdict; null if this run did not check it.
+        Verdict: System.Nullable<ModelVerdict>
+    }
+
+/// What a [Dissemination] line relies on, which ends delivery at UNTIL.
+type UntilReport =
+    {
+        Line: SourceSpan
+        LineText: string
+        /// The record types whose delivery it may end.
+        Records: IReadOnlyList<string>
+        Checks: IReadOnlyList<UntilCheck>
+        /// Whether the checks that did not fail in this run allow a second call for each PUBLISH.
+        CoversSecondCall: bool
+    }
+
 /// What was found out about one deployment.
 type DeploymentReport =
     {
@@ -264,6 +287,8 @@ type DeploymentReport =
         Verdict: ProofVerdict
         Seconds: float
         Obligations: IReadOnlyList<ObligationReport>
+        /// The lines that end delivery at UNTIL; only `verify` lists them.
+        Until: IReadOnlyList<UntilReport>
         /// The files that prove it, for a directory of its own: one SMT-LIB2 file per distinct obligation, and obligations.json.
         Certificate: IReadOnlyList<EmittedFile>
     }

@@ -132,6 +132,7 @@ let prove
             Verdict = ProofVerdict.Undecided
             Seconds = clock.Elapsed.TotalSeconds
             Obligations = [||]
+            Until = [||]
             Certificate = [||]
         },
         []
@@ -178,6 +179,7 @@ let prove
                 | Results.DeploymentVerdict.Undecided -> ProofVerdict.Undecided
             Seconds = seconds
             Obligations = Convert.list (obligation solver remedies) result.Obligations
+            Until = [||]
             Certificate =
                 // What was left open would take the place of proofs that are there.
                 if cancel.IsCancellationRequested then

@@ -207,7 +207,9 @@ type Verifier =
                 let proofs, remarks =
                     parsed
                     |> List.choose fst
-                    |> List.map (Deployments.prove options prover progress cancel program)
+                    |> List.map (fun (text, tree) ->
+                        Deployments.prove options prover progress cancel program (text, tree)
+                        |> UntilReports.attach program models tree)
                     |> List.unzip
 
                 let induction, proofRemarks =

@@ -76,7 +76,8 @@ let private special (d: Deployment) : Set<string> =
                     | Pull(Some r) -> yield! inRelay r
                     | Pull None
                     | Quorum
-                    | Flood -> ()
+                    | Flood
+                    | Until -> ()
         ]
 
 let private linesOf (d: Deployment) : Line list =

@@ -48,6 +48,7 @@ let private relayOf (site: Site) (stage: Stage) =
 
     match stage.Kind with
     | Quorum
+    | Until
     | Pull None -> None
     | Relay r -> Some(another (named site r relayTerm), relayText stage r, "passes it on to ")
     | Pull(Some r) -> Some(another (named site r relayTerm), relayText stage r, "answers when asked by ")
@@ -141,7 +142,8 @@ let private verifyStage
 let private stagesOf (ctx: Context) (site: Site) =
     [
         for d, stages in ctx.Deployment.Dissemination |> List.filter (fst >> concerns ctx site) do
-            for k, stage in List.indexed stages do
+            // UNTIL needs no obligation: the semantics promises nothing beyond it.
+            for k, stage in List.indexed stages |> List.filter (fun (_, s) -> not s.Kind.IsUntil) do
                 d, k, stage
     ]
 
@@ -395,5 +397,6 @@ let live (ctx: Context) (site: Site) : Obligation list =
             | Quorum -> quorum ctx site at
             | Pull r -> holder ctx site at r
             | Relay _
-            | Flood -> ()
+            | Flood
+            | Until -> ()
     ]

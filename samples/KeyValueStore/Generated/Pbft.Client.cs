@@ -106,6 +106,28 @@ public sealed class ClientCore : NodeCore, IClient
                 ArgumentReader.Of(formats.Result)
             )
         );
+        checked
+        {
+            RequestUntil =
+                new global::Mommie.Runtime.Nodes.Promises.UntilSite<Reply, Request>(
+                    this,
+                    0,
+                    4,
+                    formats.Reply,
+                    formats.Request,
+                    (said, captured) =>
+                        said.IsFor(this.Me)
+                            && this.Constants.R.Contains(said.Issuer)
+                            && said.Record.M == captured
+                            && (this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.NoOne))
+                ).WithQuorum<(Request, Result)>(
+                    whole => (whole.M, whole.Res),
+                    captured => _ => this.Constants.F + 1L
+                ).WithKey<Request>(
+                    whole => whole.M,
+                    captured => captured
+                );
+        }
     }
 
     /// <inheritdoc/>
@@ -179,6 +201,8 @@ public sealed class ClientCore : NodeCore, IClient
     internal Transition<(PendingCall, Op)> SubmitTransition { get; }
 
     internal Transition<ReplyPartMRes> AcceptTransition { get; }
+
+    internal global::Mommie.Runtime.Nodes.Promises.UntilSite<Reply, Request> RequestUntil { get; }
 
     /// <inheritdoc/>
     public void EmitDone(Op op, Result res) => Emit("done", op, res);
@@ -317,6 +341,10 @@ internal sealed class ClientSubmitMatch(ClientCore node, PendingCall call)
                 new Request(node.Me, node.Stamp, op),
                 []
             );
+            if (node.RequestUntil.IsEnabled)
+            {
+                node.RequestUntil.Watch(new Request(node.Me, node.Stamp, op));
+            }
         }
     }
 }

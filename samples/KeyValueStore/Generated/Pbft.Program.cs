@@ -64,6 +64,9 @@ public sealed class PbftProgram : NodeProgram
         ];
 
     /// <inheritdoc/>
+    public override bool EvaluatesUntil => true;
+
+    /// <inheritdoc/>
     public override IReadOnlyList<(string Name, IReadOnlyList<string> Constants)> OpaqueTypes =>
         [("Op", []), ("Result", []), ("AppState", [])];
 

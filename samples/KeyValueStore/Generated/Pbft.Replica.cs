@@ -405,6 +405,51 @@ public sealed class ReplicaCore : NodeCore, IReplica
             each => each.Snapshot(),
             (each, value) => each.Restore(value)
         );
+        checked
+        {
+            PrepareUntil =
+                new global::Mommie.Runtime.Nodes.Promises.UntilSite<Checkpoint, long>(
+                    this,
+                    2,
+                    6,
+                    formats.Checkpoint,
+                    Formats.Int,
+                    (said, captured) =>
+                        said.IsFor(this.Me)
+                            && said.Auditors.ContainsAll(this.Constants.R)
+                            && this.Constants.R.Contains(said.Issuer)
+                            && said.Record.N >= captured
+                            && (this.Constants.R.Contains(said.Issuer)
+                                && said.CanBeFor(Me, this.Constants.R, Auditors.Of(this.Constants.R)))
+                ).WithQuorum<CheckpointPart>(
+                    whole => CheckpointPart.Of(whole),
+                    captured => part => 2L * this.Constants.F + 1L
+                ).WithBound(
+                    whole => whole.N,
+                    captured => captured
+                );
+            CommitUntil =
+                new global::Mommie.Runtime.Nodes.Promises.UntilSite<Checkpoint, long>(
+                    this,
+                    3,
+                    6,
+                    formats.Checkpoint,
+                    Formats.Int,
+                    (said, captured) =>
+                        said.IsFor(this.Me)
+                            && said.Auditors.ContainsAll(this.Constants.R)
+                            && this.Constants.R.Contains(said.Issuer)
+                            && said.Record.N >= captured
+                            && (this.Constants.R.Contains(said.Issuer)
+                                && said.CanBeFor(Me, this.Constants.R, Auditors.Of(this.Constants.R)))
+                ).WithQuorum<CheckpointPart>(
+                    whole => CheckpointPart.Of(whole),
+                    captured => part => 2L * this.Constants.F + 1L
+                ).WithBound(
+                    whole => whole.N,
+                    captured => captured
+                );
+        }
     }
 
     /// <inheritdoc/>
@@ -635,6 +680,10 @@ public sealed class ReplicaCore : NodeCore, IReplica
     internal Transition<ViewChangePartV> AnnounceNewViewTransition { get; }
 
     internal Transition<(ViewChangePartV, NewView)> EnterNewViewTransition { get; }
+
+    internal global::Mommie.Runtime.Nodes.Promises.UntilSite<Checkpoint, long> PrepareUntil { get; }
+
+    internal global::Mommie.Runtime.Nodes.Promises.UntilSite<Checkpoint, long> CommitUntil { get; }
 
     /// <inheritdoc/>
     protected override IReadOnlyList<(string Name, object Value)> Values() =>
@@ -1147,6 +1196,10 @@ internal sealed class ReplicaAcceptPrePrepareMatch(ReplicaCore node, Held<PrePre
                 new Prepare(node.View, pp.N, pp.M),
                 []
             );
+            if (node.PrepareUntil.IsEnabled)
+            {
+                node.PrepareUntil.Watch(pp.N);
+            }
         }
     }
 }
@@ -1275,6 +1328,10 @@ internal sealed class ReplicaPreparedMatch(ReplicaCore node, Held<PrePrepare> gi
                 new Commit(node.View, pp.N, pp.M),
                 []
             );
+            if (node.CommitUntil.IsEnabled)
+            {
+                node.CommitUntil.Watch(pp.N);
+            }
         }
     }
 }

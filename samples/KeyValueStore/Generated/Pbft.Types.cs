@@ -513,6 +513,26 @@ public sealed record ReplyPartMRes(Request M, Result Res) : IRecord
     }
 }
 
+/// <summary>The univalent part of RECORD Checkpoint: what the issuers of a quorum agree on where other fields are each issuer's own.</summary>
+public sealed record CheckpointPart() : IRecord
+{
+    /// <inheritdoc/>
+    public string RecordName => "Checkpoint";
+
+    /// <inheritdoc/>
+    public IReadOnlyList<object?> FieldValues => [];
+
+    /// <summary>The record as the program writes it.</summary>
+    public override string ToString() => Show.Text(this);
+
+    /// <summary>The part of a whole record.</summary>
+    public static CheckpointPart Of(Checkpoint record)
+    {
+        ArgumentNullException.ThrowIfNull(record);
+        return new CheckpointPart();
+    }
+}
+
 /// <summary>The univalent part of RECORD ViewChange: what the issuers of a quorum agree on where other fields are each issuer's own.</summary>
 public sealed record ViewChangePart() : IRecord
 {

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Nodes.Promises;
 using Mommie.Runtime.Wire.Chunks;
 
 namespace Mommie.Runtime.Hosting.Chunks;
@@ -66,5 +67,8 @@ internal sealed class NodeContent(Plan plan, HostLimits limits)
             content.Refund(statement);
             host.Retire(statement);
         }
+
+        void INodeHost.ChangePromise(WireStatement statement, PromiseChange change) =>
+            host.ChangePromise(statement, change);
     }
 }

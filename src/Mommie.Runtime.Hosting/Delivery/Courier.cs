@@ -7,6 +7,7 @@ using Mommie.Runtime.Hosting.Loops;
 using Mommie.Runtime.Hosting.Observing;
 using Mommie.Runtime.Modules.Tokens.Attesting;
 using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Nodes.Promises;
 
 namespace Mommie.Runtime.Hosting.Delivery;
 
@@ -51,6 +52,7 @@ internal sealed class Courier
             .Where(p => p != me && Identity.Speaks(setup.Plan, me, p));
         digests = new(setup.Plan, setup.Program.RecordTypes, core, limits);
         evidence = new(setup.Notary);
+        var rules = new StageRules(setup.Plan, setup.Program.RecordTypes, me);
         journal = new(
             me,
             others,
@@ -58,15 +60,15 @@ internal sealed class Courier
             limits,
             other => new BatchRules(setup.Plan, setup.Program.RecordTypes, me, other),
             digests,
-            evidence
+            evidence,
+            rules
         );
         settled = Settled;
         tooLong = TooLong;
         attestations = setup.Notary.Attestations;
-        hasStages = setup.Plan.Dissemination is { Count: > 0 };
+        hasStages = setup.Plan.Dissemination?.Any(line => line.Stages.Count > 0) == true;
         roster = new(setup.Plan, setup.Program.RecordTypes, journal.Outboxes, setup.Notary);
         relaying = new(roster, me, limits);
-        var rules = new StageRules(setup.Plan, setup.Program.RecordTypes, me);
         if (!rules.IsEmpty)
         {
             journal.Staging = new(rules, core, loop, node, setup.Notary, roster, journal.Settle);
@@ -111,6 +113,16 @@ internal sealed class Courier
 
     /// <summary>The node needs a statement no more.</summary>
     public void Retire(WireStatement statement) => journal.Retire(statement);
+
+    /// <inheritdoc cref="Journal.ChangePromise"/>
+    public void ChangePromise(WireStatement statement, PromiseChange change) =>
+        journal.ChangePromise(statement, change);
+
+    /// <inheritdoc cref="Journal.SavePromises"/>
+    public void SavePromises(SnapshotWriter writer) => journal.SavePromises(writer);
+
+    /// <inheritdoc cref="Journal.LoadPromises"/>
+    public void LoadPromises(SnapshotReader reader) => journal.LoadPromises(reader);
 
     /// <summary>Up to where verifiers have acknowledged what was published, where that has changed since the last time.</summary>
     public IEnumerable<DeliveryMark> Marks() => journal.Marks();

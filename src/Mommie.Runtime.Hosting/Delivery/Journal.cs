@@ -4,6 +4,7 @@ using Mommie.Runtime.Hosting.Delivery.Stages;
 using Mommie.Runtime.Hosting.Durability;
 using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Nodes.Promises;
 
 namespace Mommie.Runtime.Hosting.Delivery;
 
@@ -22,6 +23,7 @@ internal sealed class Journal
     private readonly Dictionary<ValueSet<Principal>, Outbox[]> receivers = [];
     private readonly LinkedList<Publication> kept = [];
     private readonly Evidence evidence;
+    private readonly StageRules stages;
     private long keptBytes;
     private long number;
 
@@ -32,12 +34,14 @@ internal sealed class Journal
         HostLimits limits,
         Func<Principal, BatchRules> batches,
         FieldDigests digests,
-        Evidence evidence
+        Evidence evidence,
+        StageRules stages
     )
     {
         this.me = me;
         keptLimit = limits.KeptBytes;
-        outboxes = others.ToDictionary(p => p, p => new Outbox(p, notary, limits, batches(p), digests));
+        outboxes = others.ToDictionary(p => p, p => new Outbox(p, notary, limits, batches(p), digests, stages, Settle));
+        this.stages = stages;
         this.evidence = evidence;
     }
 
@@ -64,12 +68,13 @@ internal sealed class Journal
         number += isCounted ? 1 : 0;
         if (live.TryGetValue(statement, out var earlier))
         {
-            if (citing.All(earlier.Citing.Contains))
+            if (!earlier.HasEnded && citing.All(earlier.Citing.Contains))
             {
+                earlier.Unwatched++;
                 return false;
             }
 
-            // It has to arrive with this evidence, too, wherever it has arrived already.
+            // It has to arrive with this evidence, too, wherever it has arrived already; or it is promised anew.
             Remove(earlier);
         }
 
@@ -80,6 +85,7 @@ internal sealed class Journal
         }
 
         var publication = new Publication(statement, citing, verifiers, number, now);
+        publication.Unwatched += earlier?.Unwatched ?? 0;
         live.Add(statement, publication);
         evidence.Cite(citing);
         foreach (var outbox in verifiers)
@@ -119,12 +125,7 @@ internal sealed class Journal
                 outbox.Forgotten++;
             }
 
-            Remove(oldest);
-            if (oldest.Statement.Auditors != Auditors.NoOne)
-            {
-                // The notary has cached its tokens, and can make them again.
-                evidence.Retire(oldest.Statement);
-            }
+            Evict(oldest);
         }
     }
 
@@ -137,6 +138,24 @@ internal sealed class Journal
         }
 
         evidence.Retire(statement);
+    }
+
+    /// <summary>Takes the core's report on the UNTIL of a publication.</summary>
+    public void ChangePromise(WireStatement statement, PromiseChange change)
+    {
+        if (!live.TryGetValue(statement, out var publication))
+        {
+            return;
+        }
+
+        if (change != PromiseChange.Ended)
+        {
+            publication.Unwatched += change == PromiseChange.Watched ? -1 : 1;
+        }
+        else if (publication.Unwatched == 0)
+        {
+            End(publication);
+        }
     }
 
     /// <summary>Up to where each verifier has acknowledged what was published.</summary>
@@ -166,7 +185,10 @@ internal sealed class Journal
     public void Repeat(Outbox outbox)
     {
         var owed = outbox.TakeAll().Concat(Staging?.Release(outbox) ?? []).ToHashSet();
-        var all = live.Values.Where(p => p.Verifiers.Contains(outbox)).OrderBy(p => p.Number).ToList();
+        var all = live
+            .Values.Where(p => p.Verifiers.Contains(outbox) && outbox.IsPromised(p))
+            .OrderBy(p => p.Number)
+            .ToList();
         foreach (var publication in all.Where(p => !owed.Contains(p)))
         {
             publication.Owed++;
@@ -192,7 +214,7 @@ internal sealed class Journal
         foreach (var outbox in outboxes.Values)
         {
             outbox.Save(writer);
-            var owed = outbox.All.Concat(Staging?.PendingFor(outbox) ?? []).Where(p => p.IsLive);
+            var owed = outbox.All.Concat(Staging?.PendingFor(outbox) ?? []).Where(outbox.IsPromised);
             writer.List([.. owed.Select(p => places[p]).Distinct().Order()], (int place) => writer.Number(place));
         }
 
@@ -239,6 +261,61 @@ internal sealed class Journal
             live.Add(statement, publication);
             evidence.Cite(publication.Citing);
             return publication;
+        }
+    }
+
+    /// <summary>Saves which publications an UNTIL may end or has ended; nothing if there are none.</summary>
+    public void SavePromises(SnapshotWriter writer)
+    {
+        var watched = live.Values.Where(p => p.Unwatched == 0).OrderBy(p => p.Number).ToList();
+        if (watched.Count > 0)
+        {
+            writer.List(
+                watched,
+                publication =>
+                {
+                    writer.Statement(publication.Statement);
+                    writer.Flag(publication.HasEnded);
+                }
+            );
+        }
+    }
+
+    /// <summary>Loads what <see cref="SavePromises"/> wrote.</summary>
+    public void LoadPromises(SnapshotReader reader)
+    {
+        // If a revision has turned UNTIL off, the core has discarded its promises.
+        var isEvaluated = stages.UntilTypes() is not null;
+        foreach (
+            var (statement, hasEnded) in reader.IsAtEnd ? [] : reader.List(() => (reader.Statement(), reader.Flag()))
+        )
+        {
+            if (isEvaluated && live.TryGetValue(statement, out var publication))
+            {
+                (publication.Unwatched, publication.HasEnded) = (0, hasEnded);
+            }
+        }
+    }
+
+    // Queues drop it when they next come to it.
+    private void End(Publication publication)
+    {
+        publication.HasEnded = true;
+        if (!Array.Exists(publication.Verifiers, outbox => outbox.IsPromised(publication)))
+        {
+            Evict(publication);
+        }
+
+        Staging?.Stop(publication);
+    }
+
+    private void Evict(Publication publication)
+    {
+        Remove(publication);
+        if (publication.Statement.Auditors != Auditors.NoOne)
+        {
+            // The notary has cached its tokens, and can make them again.
+            evidence.Retire(publication.Statement);
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Hosting.Delivery.Digests;
+using Mommie.Runtime.Hosting.Delivery.Stages;
 using Mommie.Runtime.Hosting.Durability;
 using Mommie.Runtime.Modules.Tokens;
 
@@ -15,7 +16,9 @@ internal sealed class Outbox(
     INotary notary,
     HostLimits limits,
     BatchRules batches,
-    FieldDigests digests
+    FieldDigests digests,
+    StageRules stages,
+    Action<Publication> settle
 )
 {
     private const int BurstFactor = 4;
@@ -57,7 +60,7 @@ internal sealed class Outbox(
     /// <summary>When the oldest statement that it is owed was published; null if there is none.</summary>
     public TimeSpan? OldestPending =>
         new[] { sent, whole, postponed.UnorderedItems.Select(p => p.Element), waiting }.Min(queue =>
-            queue.FirstOrDefault(p => p.IsLive)?.Since
+            queue.FirstOrDefault(IsPromised)?.Since
         );
 
     /// <summary>How many statements were sent and are not acknowledged.</summary>
@@ -90,6 +93,10 @@ internal sealed class Outbox(
         sent.Concat(whole).Concat(postponed.UnorderedItems.Select(p => p.Element)).Concat(waiting);
 
     private bool IsFarBehind => OwedBytes > limits.OwedBytes / 4;
+
+    /// <summary>Whether the duty to deliver a publication to this verifier holds.</summary>
+    public bool IsPromised(Publication publication) =>
+        publication.IsLive && !(publication.HasEnded && stages.EndsAtUntil(publication.Statement, verifier));
 
     /// <summary>Owes it one more.</summary>
     public void Add(Publication publication, TimeSpan now)
@@ -240,7 +247,7 @@ internal sealed class Outbox(
     public List<Publication> TakeAll()
     {
         List<Publication> all = [.. All];
-        all.RemoveAll(p => !p.IsLive);
+        all.RemoveAll(Discard);
         all.Sort((x, y) => x.Number.CompareTo(y.Number));
         sent.Clear();
         whole.Clear();
@@ -268,7 +275,7 @@ internal sealed class Outbox(
         do
         {
             var next = waiting.Dequeue();
-            if (next.IsLive)
+            if (!Discard(next))
             {
                 batch.Add(next);
             }
@@ -318,7 +325,7 @@ internal sealed class Outbox(
             acknowledged++;
             var publication = sent.Dequeue();
             Refusal? refusal = refused is not null && refused.TryGetValue(acknowledged, out var r) ? r : null;
-            if (refusal is Refusal.NoRoom or Refusal.NotWhole && publication.IsLive)
+            if (refusal is Refusal.NoRoom or Refusal.NotWhole && IsPromised(publication))
             {
                 if (refusal == Refusal.NotWhole)
                 {
@@ -358,6 +365,18 @@ internal sealed class Outbox(
         }
 
         return count;
+    }
+
+    // Settles a queued publication that is no longer promised; the caller then drops it.
+    private bool Discard(Publication publication)
+    {
+        if (IsPromised(publication))
+        {
+            return false;
+        }
+
+        settle(publication);
+        return true;
     }
 
     private bool SendBatch()
@@ -416,7 +435,7 @@ internal sealed class Outbox(
     // Statements that were retired while they waited count until they are looked at.
     private void Compact()
     {
-        var live = waiting.Where(p => p.IsLive).ToList();
+        var live = waiting.Where(p => !Discard(p)).ToList();
         var others = OwedBytes - waiting.Sum(p => p.Size);
         waiting = new(live);
         OwedBytes = compactedBytes = others + live.Sum(p => p.Size);

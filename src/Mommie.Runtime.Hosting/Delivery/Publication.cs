@@ -38,6 +38,15 @@ internal sealed class Publication(
     /// <summary>Whether the duty to deliver it holds: it is neither retired nor out of room.</summary>
     public bool IsLive { get; set; } = true;
 
+    /// <summary>How often it was published without an UNTIL that the core evaluates. Its promise can end only at 0.</summary>
+    public long Unwatched { get; set; } = 1;
+
+    /// <summary>Whether its UNTIL has held. It stays live for the receivers whose line does not end at UNTIL.</summary>
+    public bool HasEnded { get; set; }
+
+    /// <summary>The hash that names it in stages; null if it has none.</summary>
+    public string? StagedAs { get; set; }
+
     /// <summary>Its place among those that nobody is owed; null while somebody is.</summary>
     public LinkedListNode<Publication>? Kept { get; set; }
 }

@@ -1,5 +1,6 @@
 using Mommie.Runtime.Hosting.Delivery;
 using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Nodes.Promises;
 
 namespace Mommie.Runtime.Hosting.Durability;
 
@@ -20,6 +21,11 @@ internal sealed class Outbound(INodeHost node, GroupCommit commit) : INodeHost
         Retire,
         Attest,
         Unpin,
+
+        // In the order of PromiseChange.
+        Watched,
+        Ended,
+        Abandoned,
     }
 
     /// <summary>Delivers attestations and keeps evidence; set before the node starts.</summary>
@@ -53,6 +59,19 @@ internal sealed class Outbound(INodeHost node, GroupCommit commit) : INodeHost
         }
 
         LetGo(statement);
+    }
+
+    // Stopping need not wait for the disk: if a crash loses the reason, replay resumes delivery. It only follows the PUBLISH.
+    void INodeHost.ChangePromise(WireStatement statement, PromiseChange change)
+    {
+        if (pending.Count == 0)
+        {
+            node.ChangePromise(statement, change);
+        }
+        else
+        {
+            commit.Then(Enqueue(new(EffectKind.Watched + (int)change, statement, [])));
+        }
     }
 
     /// <summary>Lets go of a statement after all that waits for the disk, which may cite it.</summary>
@@ -126,7 +145,11 @@ internal sealed class Outbound(INodeHost node, GroupCommit commit) : INodeHost
     public void LoadEffects(SnapshotReader reader, Principal me)
     {
         var effects = reader.List(() =>
-            new Effect((EffectKind)reader.Below((int)EffectKind.Unpin + 1), reader.Statement(), reader.StatementList())
+            new Effect(
+                (EffectKind)reader.Below((int)EffectKind.Abandoned + 1),
+                reader.Statement(),
+                reader.StatementList()
+            )
         );
         if (effects.Exists(e => e.Kind is EffectKind.Publish or EffectKind.Attest && e.Statement.Issuer != me))
         {
@@ -135,6 +158,7 @@ internal sealed class Outbound(INodeHost node, GroupCommit commit) : INodeHost
 
         Courier!.Evidence.Cite([.. effects.Where(e => e.Kind == EffectKind.Unpin).Select(e => e.Statement)]);
         Courier.Evidence.LoadRetired(reader);
+        Courier.LoadPromises(reader);
         effects.ForEach(Apply);
     }
 
@@ -165,8 +189,11 @@ internal sealed class Outbound(INodeHost node, GroupCommit commit) : INodeHost
             case EffectKind.Attest:
                 Courier!.Attest(effect.Statement);
                 break;
-            default:
+            case EffectKind.Unpin:
                 Courier!.Evidence.Unpin(effect.Statement);
+                break;
+            default:
+                node.ChangePromise(effect.Statement, (PromiseChange)(effect.Kind - EffectKind.Watched));
                 break;
         }
     }

@@ -237,7 +237,9 @@ internal sealed class Inbox(
         for (var i = 0; i < opened.Count; i++)
         {
             var (item, intake) = (opened[i], Deliver(i));
-            if (!isNoted && (intake == Intake.Held || (intake == Intake.Known && item.HasNewEvidence)))
+            if (
+                !isNoted && (intake is Intake.Held or Intake.Counted || (intake == Intake.Known && item.HasNewEvidence))
+            )
             {
                 isNoted = true;
                 Log(channel, content);

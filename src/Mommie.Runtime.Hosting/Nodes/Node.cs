@@ -10,6 +10,7 @@ using Mommie.Runtime.Hosting.Loops;
 using Mommie.Runtime.Hosting.Observing;
 using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Nodes.Promises;
 
 namespace Mommie.Runtime.Hosting.Nodes;
 
@@ -176,6 +177,9 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
 
     /// <inheritdoc/>
     public void Retire(WireStatement statement) => courier.Retire(statement);
+
+    void INodeHost.ChangePromise(WireStatement statement, PromiseChange change) =>
+        courier.ChangePromise(statement, change);
 
     // What only acknowledgements wait for goes to disk with the next thing that the node says, or after a short time.
     private void Write()

@@ -3,6 +3,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Hosting.Chunks.Storage;
+using Mommie.Runtime.Hosting.Delivery.Stages;
 using Mommie.Runtime.Hosting.Nodes;
 using Mommie.Runtime.Hosting.Observing;
 using Mommie.Runtime.Modules.Keys;
@@ -143,6 +144,8 @@ public sealed record NodeSetup
         return Plan.Format != 1 ? $"the plan has format {Plan.Format}, and this runtime reads format 1"
             : Plan.ProgramHash != Program.Hash
                 ? $"the plan is for another text of {Plan.Program} than the generated code"
+            : !Program.EvaluatesUntil && Plan.Dissemination?.Any(line => line.Until) == true
+                ? $"{Plan.Deployment} ends delivery at UNTIL, which this generated code cannot: run `mommie generate` again"
             : principal is null ? $"{Self} is no principal of {Plan.Deployment}"
             : Plan.Verdict != "proved" && !AllowUnproved
                 ? $"{Plan.Deployment} is {Plan.Verdict}, and only proved deployments run unless told otherwise"
@@ -199,6 +202,7 @@ public sealed record NodeSetup
             Assertions = Assertions,
             Answered = answered,
             Chunks = Content?.Store,
+            UntilTypes = new StageRules(Plan, Program.RecordTypes, Self).UntilTypes(),
             Undone = new UndoneLog(Logger, Self, Time).Write,
             BudgetPerIssuer = Limits.IssuerBytes,
             Durations = DurationsOf(Plan),

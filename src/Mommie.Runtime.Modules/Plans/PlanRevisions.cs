@@ -72,7 +72,7 @@ internal static class PlanRevisions
             Timeouts = new Dictionary<string, long>(),
             Authentication = [.. plan.Authentication.Select(line => line with { Text = "" })],
             NonRepudiation = [.. plan.NonRepudiation.Select(line => line with { Text = "" })],
-            Dissemination = plan.Dissemination?.Select(WithoutTimes).ToList(),
+            Dissemination = Routes(plan.Dissemination ?? []),
             Batching = plan.Batching?.Select(line => line with { Count = 0, Delay = null }).ToList(),
             Limits = null,
             Revision = null,
@@ -80,9 +80,17 @@ internal static class PlanRevisions
         return JsonOf(rest).EnumerateObject().ToDictionary(property => property.Name, property => property.Value);
     }
 
-    private static PlanDissemination WithoutTimes(PlanDissemination line) =>
+    // UNTIL concerns the issuer alone. A line without stages changes a route only by shadowing a later line that has some.
+    private static List<PlanDissemination>? Routes(IReadOnlyList<PlanDissemination> lines)
+    {
+        var count = lines.ToList().FindLastIndex(line => line.Stages.Count > 0) + 1;
+        return count == 0 ? null : [.. lines.Take(count).Select(WithoutSettings)];
+    }
+
+    private static PlanDissemination WithoutSettings(PlanDissemination line) =>
         line with
         {
+            Until = false,
             Stages = [.. line.Stages.Select(stage => stage with { Time = 0 })],
         };
 

@@ -13,7 +13,12 @@ public sealed record PlanDissemination(
     IReadOnlyList<string> From,
     IReadOnlyList<string> To,
     IReadOnlyList<PlanStage> Stages
-);
+)
+{
+    /// <summary>Whether delivery stops when the publisher's UNTIL holds. Older runtimes refuse a plan that has it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Until { get; init; }
+}
 
 /// <summary>A stage of dissemination.</summary>
 /// <param name="Kind">What happens in it.</param>

@@ -161,6 +161,9 @@ public enum Intake
 
     /// <summary>Its issuer has no room left at this node.</summary>
     OverBudget,
+
+    /// <summary>It is not kept, but counts towards an UNTIL, so a replay needs it.</summary>
+    Counted,
 }
 
 /// <summary>What happened at a node so far.</summary>

@@ -1,3 +1,5 @@
+using Mommie.Runtime.Nodes.Promises;
+
 namespace Mommie.Runtime.Nodes;
 
 /// <summary>
@@ -18,4 +20,7 @@ public interface INodeHost
     /// <summary>The node will not need a statement again: its evidence may go, and the duty to deliver one of its own ends.</summary>
     /// <param name="statement">The statement.</param>
     void Retire(WireStatement statement);
+
+    /// <summary>Reports on an UNTIL, if the setting asks for that. It is also called while a statement is delivered.</summary>
+    internal void ChangePromise(WireStatement statement, PromiseChange change) { }
 }

@@ -1,4 +1,5 @@
 using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Nodes.Promises;
 
 namespace Mommie.Simulation;
 
@@ -34,4 +35,8 @@ internal sealed class EffectRecorder(INodeHost? host) : INodeHost
         Effects?.AddRange(["RETIRE", statement]);
         host?.Retire(statement);
     }
+
+    // Not compared: after a restart a promise may end later than it would have.
+    void INodeHost.ChangePromise(WireStatement statement, PromiseChange change) =>
+        host?.ChangePromise(statement, change);
 }

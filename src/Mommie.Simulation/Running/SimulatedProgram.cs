@@ -24,6 +24,9 @@ internal sealed class SimulatedProgram(
     public override IReadOnlyList<NodeRole> Roles => program.Roles;
 
     /// <inheritdoc/>
+    public override bool EvaluatesUntil => program.EvaluatesUntil;
+
+    /// <inheritdoc/>
     public override INodeCore Create(NodeSetting setting, Principal me, object? application, INodeHost host) =>
         around(own => program.Create(setting, me, application, own), host);
 }

@@ -1,4 +1,5 @@
 using Mommie.Runtime;
+using Mommie.Runtime.Hosting.Delivery.Stages;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Simulation;
@@ -19,6 +20,8 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
     private readonly HashSet<(WireStatement, Principal)> believed = [];
     private readonly Dictionary<(WireStatement Statement, Principal Verifier), string?> owed = [];
     private readonly HashSet<WireStatement> retired = [];
+    private readonly HashSet<(WireStatement Statement, Principal Verifier)> unpromised = [];
+    private readonly Dictionary<Principal, StageRules> rules = [];
     private readonly StatementNames names = new(system, judge);
     private bool isOver;
     private readonly int attestation = system.Program.RecordTypes.Count;
@@ -78,6 +81,21 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
         }
     }
 
+    /// <summary>The UNTIL of a statement holds: the verifiers whose line ends there are no longer owed it.</summary>
+    internal void EndPromise(WireStatement statement)
+    {
+        if (!rules.TryGetValue(statement.Issuer, out var lines))
+        {
+            rules[statement.Issuer] = lines = new(system.Plan, system.Program.RecordTypes, statement.Issuer);
+        }
+
+        foreach (var verifier in statement.Verifiers.Where(v => lines.EndsAtUntil(statement, v)))
+        {
+            owed.Remove((statement, verifier));
+            unpromised.Add((statement, verifier));
+        }
+    }
+
     /// <summary>The core of an honest node is given a statement, which includes its chunked content.</summary>
     /// <returns>Whether the node was owed it until now.</returns>
     internal bool Deliver(Principal me, WireStatement statement) => owed.Remove((statement, me));
@@ -86,7 +104,7 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
     internal void Lose(Principal me, IEnumerable<WireStatement> lost)
     {
         believed.RemoveWhere(b => b.Item2 == me);
-        foreach (var statement in lost.Where(s => !retired.Contains(s)))
+        foreach (var statement in lost.Where(s => !retired.Contains(s) && !unpromised.Contains((s, me))))
         {
             owed.TryAdd((statement, me), null);
         }

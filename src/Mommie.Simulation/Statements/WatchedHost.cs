@@ -1,5 +1,6 @@
 using Mommie.Runtime;
 using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Nodes.Promises;
 
 namespace Mommie.Simulation;
 
@@ -26,5 +27,15 @@ internal sealed class WatchedHost(Principal me, INodeHost host, StatementWatch w
         }
 
         host.Retire(statement);
+    }
+
+    void INodeHost.ChangePromise(WireStatement statement, PromiseChange change)
+    {
+        if (change == PromiseChange.Ended)
+        {
+            watch.EndPromise(statement);
+        }
+
+        host.ChangePromise(statement, change);
     }
 }

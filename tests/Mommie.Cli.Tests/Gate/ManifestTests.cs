@@ -155,12 +155,12 @@ public sealed class ManifestTests
             o.Solver,
             o.Messages
         );
-        var found = new DeploymentReport("lan.deploy", "lan", ProofVerdict.Proved, 0.1, [vacuous], []);
+        var found = new DeploymentReport("lan.deploy", "lan", ProofVerdict.Proved, 0.1, [vacuous], [], []);
         Assert.Equal(
             "MOM8109",
             Assert.Single(Expectations.Differences(Expectations.Of(found, "lan.deploy"), found)).Code
         );
-        var empty = new DeploymentReport("lan.deploy", "lan", ProofVerdict.Proved, 0.1, [], []);
+        var empty = new DeploymentReport("lan.deploy", "lan", ProofVerdict.Proved, 0.1, [], [], []);
         Assert.Equal(
             "MOM8109",
             Assert.Single(Expectations.Differences(Expectations.Of(empty, "lan.deploy"), empty)).Code

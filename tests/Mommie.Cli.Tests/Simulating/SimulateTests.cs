@@ -163,6 +163,8 @@ public sealed class SimulateTests
     [Theory]
     [InlineData("PrimaryBackup/PrimaryBackupRepaired", "notaries")]
     [InlineData("PrimaryBackup/PrimaryBackupRepaired", "disseminated")]
+    [InlineData("PrimaryBackup/PrimaryBackupRepaired", "preferred")]
+    [InlineData("Register/RegisterMasking", "preferred")]
     [InlineData("Pbft/Pbft", "mixed")]
     public void Snapshots_keep_what_the_deployment_relies_on(string program, string deployment)
     {

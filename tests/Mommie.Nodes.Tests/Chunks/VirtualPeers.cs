@@ -5,6 +5,8 @@ using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Hosting.Loops;
 using Mommie.Runtime.Hosting.Nodes;
 using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Modules.Logs;
+using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Nodes;
 using Xunit;
@@ -14,7 +16,7 @@ namespace Mommie.Nodes.Tests.Chunks;
 /// <summary>A frame between two peers.</summary>
 internal sealed record Frame(string From, string To, FrameKind Kind, byte[] Content);
 
-/// <summary>Nodes of <see cref="Mirror"/> without logs, on one thread in virtual time, with every frame in the test's hands.</summary>
+/// <summary>Nodes on one thread in virtual time, with every frame in the test's hands.</summary>
 internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
 {
     private static readonly TimeSpan Latency = TimeSpan.FromMilliseconds(1);
@@ -22,28 +24,24 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
     private readonly PriorityQueue<Action, (TimeSpan, long)> events = new();
     private readonly Dictionary<string, Node> nodes = [];
     private readonly HostLimits limits;
+    private readonly NodeProgram program;
+    private readonly KeySet keys;
     private long order;
 
+    /// <summary>Starts nodes of <see cref="Mirror"/>.</summary>
     public VirtualPeers(string names, HostLimits? limits = null)
+        : this(Mirror.PlanFor(names.Split(' ').ToDictionary(name => name, _ => 1)), Mirror.Program, limits)
     {
-        this.limits = limits ?? new();
-        var plan = Mirror.PlanFor(names.Split(' ').ToDictionary(name => name, _ => 1));
-        var keys = KeySet.Create(plan);
         foreach (var name in names.Split(' '))
-        {
-            var setup = new NodeSetup
-            {
-                Plan = plan,
-                Program = Mirror.Program,
-                Self = new(name),
-                Notary = new Notary(plan, Mirror.Program.RecordTypes, name, keys.Of(name)),
-                Application = Mirror.NewApplication(),
-                Limits = this.limits,
-            };
-            nodes[name] = new(setup, this, (_, _) => this) { Output = output => Outputs.Add((name, output)) };
-            nodes[name].Start();
-        }
+            Start(name, Mirror.NewApplication());
     }
+
+    /// <summary>Starts no node yet.</summary>
+    public VirtualPeers(Plan plan, NodeProgram program, HostLimits? limits = null) =>
+        (Plan, this.program, this.limits, keys) = (plan, program, limits ?? new(), KeySet.Create(plan));
+
+    /// <summary>The plan of the nodes that start from now on.</summary>
+    public Plan Plan { get; set; }
 
     public TimeSpan Now { get; private set; }
 
@@ -61,6 +59,24 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
     public Func<Frame, Frame?> Tamper { get; set; } = frame => frame;
 
     public Node this[string name] => nodes[name];
+
+    /// <summary>Starts a node, in place of one that has stopped.</summary>
+    public void Start(string name, object? application = null, IStatementLog? log = null)
+    {
+        var setup = new NodeSetup
+        {
+            Plan = Plan,
+            Program = program,
+            Self = new(name),
+            Notary = new Notary(Plan, program.RecordTypes, name, keys.Of(name)),
+            Application = application,
+            Limits = limits,
+            Log = log,
+        };
+        nodes.GetValueOrDefault(name)?.Release();
+        nodes[name] = new(setup, this, (_, _) => this) { Output = output => Outputs.Add((name, output)) };
+        nodes[name].Start();
+    }
 
     /// <summary>Links two nodes.</summary>
     /// <returns>The second one's end.</returns>
@@ -136,6 +152,8 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
     private sealed class VirtualLink(VirtualPeers peers, string me, string other)
         : Link(peers, new(new(other), default, false), peers.limits)
     {
+        private readonly Node owner = peers[me];
+
         public VirtualLink Other { get; set; } = null!;
 
         public override void Flush()
@@ -150,7 +168,7 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
         protected override void End()
         {
             peers.Closures.Add(Closed!);
-            peers.At(peers.Now, () => peers[me].Disconnected(this));
+            peers.At(peers.Now, () => owner.Disconnected(this));
             peers.At(peers.Now + Latency, () => Other.Close("the other end has closed"));
         }
 
@@ -164,7 +182,7 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
                     peers.Frames.Add(frame);
                     Take(
                         [.. BitConverter.GetBytes(frame.Content.Length + 1), (byte)frame.Kind, .. frame.Content],
-                        peers[me]
+                        owner
                     );
                 }
 

@@ -140,7 +140,7 @@ public sealed class SnapshotTests
         node.Call("start()").Call("slow(1)").Hear("n2", "Job(10)");
         var snapshot = node.Core.SaveSnapshot();
         Assert.Contains("belongs to T n1", Refusal("n2", snapshot));
-        Assert.Contains("has format 2", Refusal("n1", [2, .. snapshot[1..]]));
+        Assert.Contains("has format 3", Refusal("n1", [3, .. snapshot[1..]]));
         Assert.Contains("damaged", Refusal("n1", [.. snapshot, 0]));
         for (var length = 0; length < snapshot.Length; length++)
             Assert.Contains("damaged", Refusal("n1", snapshot[..length]));

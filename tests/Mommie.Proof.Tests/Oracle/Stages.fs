@@ -66,6 +66,7 @@ let private ofStage (w: World) (s: Site) i (x: Slots) n (stage: Stage) =
     let relays =
         match stage.Kind with
         | Quorum
+        | Until
         | Pull None -> []
         | Relay r
         | Pull(Some r) -> namedBy w s i r
@@ -103,7 +104,8 @@ let private ofStage (w: World) (s: Site) i (x: Slots) n (stage: Stage) =
                 "LIVE"
         | Pull None
         | Relay _
-        | Flood -> ()
+        | Flood
+        | Until -> ()
 
         if
             List.allPairs (uses ()) relays

@@ -128,7 +128,7 @@ let complete
         | SectionKind.Channels, true -> [ "TLS"; "VPN" ] |> List.map (item NameKind.Mechanism "")
         | (SectionKind.Authentication | SectionKind.NonRepudiation), true -> mechanisms
         | SectionKind.Dissemination, true ->
-            [ "OPTIMISTIC(QUORUM)"; "FLOOD"; "PULL" ]
+            [ "OPTIMISTIC(QUORUM)"; "FLOOD"; "PULL"; "UNTIL" ]
             |> List.map (item NameKind.Mechanism "")
         | SectionKind.Batching, true -> []
         | SectionKind.References, true when not (before.Contains '.') -> hashes "Chunked"

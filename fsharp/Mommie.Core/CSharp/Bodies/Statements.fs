@@ -207,6 +207,7 @@ let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement 
                         CollectionOf(p.Citing |> List.map (sent env))
                     ]
             )
+            yield! Watches.after env p
         ]
     | PublishStatement p ->
         [

@@ -132,6 +132,7 @@ let internal declarations
         CoreMembers.constructorBody cx n layout
         @ Collection.declarations cx n rules
         @ Snapshots.declarations cx n layout (not byHand.IsEmpty)
+        @ UntilSites.declarations cx n
 
     let applicationState = CoreMembers.applicationState cx n
 
@@ -143,6 +144,7 @@ let internal declarations
     let members: CsMember list =
         CoreMembers.construction cx n constructor
         @ CoreMembers.storage cx n layout byHand
+        @ UntilSites.members cx n
         @ List.map (CoreMembers.output cx n) n.Outputs
         @ [
             CoreMembers.variableValues cx n

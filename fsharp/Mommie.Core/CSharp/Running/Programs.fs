@@ -126,6 +126,8 @@ let declaration (cx: Context) (hash: string) (mayGrow: string list) : CsDeclarat
                     + ";"
                 )
                 Arrow([ "<inheritdoc/>" ], "public override " + list "string" + " MayGrow", texts mayGrow)
+                if Mommie.Core.Semantics.Untils.existsIn p then
+                    Plain([ "<inheritdoc/>" ], "public override bool EvaluatesUntil => true;")
                 if hasOpaque then
                     Arrow(
                         [ "<inheritdoc/>" ],

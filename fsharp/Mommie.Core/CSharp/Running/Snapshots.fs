@@ -80,7 +80,7 @@ let private output (cx: Context) (o: Port) : CsExpr =
     call state "AddOutput" (Word(Names.quote o.Name) :: arguments)
 
 /// The format of a name's value. The part that a quorum agrees on is written as its fields.
-let private binderFormat (cx: Context) (b: Binder) : CsExpr =
+let binderFormat (cx: Context) (b: Binder) : CsExpr =
     match b.Type with
     | TPart(record, names) ->
         let members: Formats.CompositeMember list =

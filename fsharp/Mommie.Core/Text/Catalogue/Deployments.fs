@@ -30,7 +30,7 @@ let entries: CatalogueEntry list =
             "MOM3004"
             "unknown mechanism"
             "Use a built-in mechanism or declare one with MECHANISM. [Dissemination] takes stages instead: \
-             OPTIMISTIC(principal), OPTIMISTIC(QUORUM), FLOOD, PULL and PULL(principal)."
+             OPTIMISTIC(principal), OPTIMISTIC(QUORUM), FLOOD, PULL and PULL(principal); a line may end with UNTIL."
             "[Authentication]\nC -> R : HMAC-SHA257"
             "deployment.md, Mechanisms"
         entry
@@ -183,6 +183,29 @@ let entries: CatalogueEntry list =
              vacuous."
             "FAULTS { R BYZANTINE AT MOST f - 1; } with [Constants] f = 0;"
             "deployment.md, Constants and principals"
+        entry
+            "MOM3029"
+            "UNTIL has no effect"
+            "No PUBLISH that this [Dissemination] line matches has an UNTIL, or nodes cannot evaluate it. They test \
+             each statement once, so the UNTIL must not call an EXTERN READS, or use KNOWN so that further statements \
+             could falsify it. Such statements are delivered to every verifier."
+            "Reply: R -> C : UNTIL; where the PUBLISH of Reply has no UNTIL"
+            "deployment.md, Ending delivery at UNTIL"
+        entry
+            "MOM3030"
+            "what ending delivery at UNTIL relies on"
+            "The line stops serving verifiers once the publisher's UNTIL holds. Invariants are unaffected. Whether \
+             calls are still answered is known only from these PROPERTYs, and only for this many calls."
+            "C -> R : OPTIMISTIC(QUORUM) 100ms; UNTIL;"
+            "deployment.md, Ending delivery at UNTIL"
+        entry
+            "MOM3031"
+            "no PROPERTY covers a second call"
+            "The line stops serving verifiers once the publisher's UNTIL holds. One that has missed a statement may be \
+             unable to take part in later calls, which then stall when another verifier fails. A MODEL with a single \
+             call cannot show that."
+            "C -> R : UNTIL; where every MODEL that checks a PROPERTY has one client and INPUT submit AT MOST 1"
+            "deployment.md, Ending delivery at UNTIL"
         entry
             "MOM3101"
             "COVER is refuted"

@@ -69,6 +69,8 @@ type PlanStages =
         From: string list
         To: string list
         Stages: (Stage * int64) list
+        /// whether delivery stops when the publisher's UNTIL holds
+        Until: bool
     }
 
 /// When a batch is sealed: with so many statements, or so many microseconds after the first.
@@ -463,11 +465,12 @@ let plan
 
     let stage (s: Deployment.Stage) =
         (match s.Kind with
-         | Relay r -> Stage.Relay(holder r)
-         | Quorum -> Stage.Quorum(quorums program number)
-         | Flood -> Stage.Flood
-         | Pull r -> Stage.Pull(r |> Option.map holder |> Option.defaultValue [])),
-        Option.defaultValue stageTime s.Timeout
+         | Relay r -> Some(Stage.Relay(holder r))
+         | Quorum -> Some(Stage.Quorum(quorums program number))
+         | Flood -> Some Stage.Flood
+         | Pull r -> Some(Stage.Pull(r |> Option.map holder |> Option.defaultValue []))
+         | Until -> None)
+        |> Option.map (fun kind -> kind, Option.defaultValue stageTime s.Timeout)
 
     {
         Principals = principals |> List.map (fun p -> p, roleOf p, address p)
@@ -490,7 +493,10 @@ let plan
                             Record = l.Record
                             From = named from
                             To = named to'
-                            Stages = stages |> List.map stage
+                            Stages = stages |> List.choose stage
+                            Until =
+                                stages |> List.exists _.Kind.IsUntil
+                                && Mommie.Core.Semantics.Untils.existsIn program
                         }
             ]
         Batching =

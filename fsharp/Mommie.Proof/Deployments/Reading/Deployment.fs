@@ -87,6 +87,8 @@ type StageKind =
     /// the issuer announces the statement by its hash, and a verifier that misses it asks for it: the issuer, or the
     /// principal named, to which the issuer sends it
     | Pull of Relay option
+    /// last on its line: the stages before it, and the unicast that follows, stop when the publisher's UNTIL holds
+    | Until
 
 /// A stage and its time limit in microseconds.
 type Stage =

@@ -161,7 +161,8 @@ let private mentioned
                         e
             | Pull None
             | Quorum
-            | Flood -> ()
+            | Flood
+            | Until -> ()
 
     for b in bindings do
         match b.Value with
@@ -287,7 +288,9 @@ let resolve
 
                 line scope LineKind.Dissemination (k + 1) arrow text span
                 |> Option.bind (fun l ->
-                    let resolved = stages |> List.map (stage scope program sites.Value l)
+                    let resolved =
+                        let last = stages.Length - 1
+                        stages |> List.mapi (fun i -> stage scope program sites.Value l (i = last))
 
                     if List.forall Option.isSome resolved then
                         Some(l, List.choose id resolved)
@@ -438,6 +441,7 @@ let resolve
             File = file
         }
 
+    problems.AddRange(UntilLines.warnings program deployment)
     let all = problems |> List.ofSeq |> Diagnostic.sort
 
     (if List.exists Diagnostic.isError all then

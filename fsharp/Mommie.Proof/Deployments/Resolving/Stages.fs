@@ -11,7 +11,7 @@ open Mommie.Proof.Scope
 
 /// What stages there are, for messages.
 let private stagesThereAre =
-    "Write OPTIMISTIC(principal), OPTIMISTIC(QUORUM), FLOOD, PULL or PULL(principal); unicast is always the last stage."
+    "Write OPTIMISTIC(principal), OPTIMISTIC(QUORUM), FLOOD, PULL or PULL(principal); unicast is always the last stage. A line may end with UNTIL."
 
 let rec private rootRole (program: Program) (role: string) =
     match program.Roles |> List.tryFind (fun r -> r.Name = role) with
@@ -19,9 +19,9 @@ let rec private rootRole (program: Program) (role: string) =
     | _ -> role
 
 /// The roles whose NODE publishes what a line may concern, as far as its selectors tell: more rather than fewer.
-let private publishers (scope: Scope) (program: Program) (sites: Sites.Site list) (l: Line) : string list =
+let publishers (atoms: Atom list) (program: Program) (sites: Sites.Site list) (l: Line) : string list =
     let roleOf (name: string) =
-        scope.Atoms |> List.tryFind (fun a -> a.Name = name) |> Option.bind _.Role
+        atoms |> List.tryFind (fun a -> a.Name = name) |> Option.bind _.Role
 
     let constantRole (name: string) =
         program.Constants
@@ -107,7 +107,7 @@ let private relay (scope: Scope) (program: Program) sites (l: Line) (stageName: 
 
         let atoms = scope.Atoms |> List.map (fun a -> a.Name, a.Role, a.Span)
 
-        match publishers scope program sites l with
+        match publishers scope.Atoms program sites l with
         | [] ->
             scope.Error(
                 "MOM3005",
@@ -154,6 +154,7 @@ let stage
     (program: Program)
     (sites: Sites.Site list)
     (l: Line)
+    (isLast: bool)
     (s: DeploymentTree.Stage)
     : Deployment.Stage option =
     let relay = relay scope program sites l
@@ -185,6 +186,16 @@ let stage
                 | "PULL", [] -> Some(Pull None)
                 | "PULL", [ Argument e ] -> relay n.Text e |> Option.map (Some >> Pull)
                 | "PULL", _ -> wrongArguments n span "one principal, or none"
+                | "UNTIL", [] when isLast && s.Timeout.IsNone -> Some Until
+                | "UNTIL", _ ->
+                    scope.Error(
+                        "MOM3005",
+                        span,
+                        "UNTIL comes last on its line, without arguments or a timeout: its condition is in the program",
+                        "Write the stages first, as in `OPTIMISTIC(QUORUM) 100ms; UNTIL;`."
+                    )
+
+                    None
                 | _ ->
                     scope.Error(
                         "MOM3004",

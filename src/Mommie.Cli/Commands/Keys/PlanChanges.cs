@@ -22,7 +22,7 @@ internal static class PlanChanges
                     "channels" => "[Channels] changed",
                     "authentication" => "[Authentication] changed",
                     "nonRepudiation" => "[Non-repudiation] changed",
-                    "dissemination" => "[Dissemination] changed in more than its timeouts",
+                    "dissemination" => "[Dissemination] changed in more than its timeouts and UNTIL",
                     "batching" => "[Batching] changed in more than its sizes and delays",
                     "digests" or "chunking" => "[References] changed",
                     _ => $"`{property}` in the plan changed",
@@ -63,7 +63,7 @@ internal static class PlanChanges
         foreach (var (i, line) in (plan.Dissemination ?? []).Index())
             settings[$"dissemination line {i + 1}"] = string.Join(
                 ", ",
-                line.Stages.Select(s => Words.Duration(s.Time))
+                line.Stages.Select(s => Words.Duration(s.Time)).Concat(line.Until ? ["UNTIL"] : [])
             );
         foreach (var (i, line) in (plan.Batching ?? []).Index())
             settings[$"batching line {i + 1}"] =

@@ -365,12 +365,40 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         json.WriteBoolean("lie", statement.Lie);
     }
 
+    private static void WriteUntil(Utf8JsonWriter json, UntilReport line)
+    {
+        json.WriteNumber("line", line.Line.StartLine);
+        json.WriteString("lineText", line.LineText);
+        Strings(json, "records", line.Records);
+        json.WriteBoolean("coversSecondCall", line.CoversSecondCall);
+        List(json, "checks", line.Checks, check => WriteUntilCheck(json, check));
+    }
+
+    private static void WriteUntilCheck(Utf8JsonWriter json, UntilCheck check)
+    {
+        json.WriteString("property", check.Property);
+        json.WriteString("model", check.Model);
+        json.WriteString("verdict", check.Verdict is { } verdict ? Words.Of(verdict) : null);
+        json.WriteStartObject("calls");
+        foreach (var (input, calls) in check.Calls)
+        {
+            if (calls is { } most)
+                json.WriteNumber(input, most);
+            else
+                json.WriteNull(input);
+        }
+
+        json.WriteEndObject();
+    }
+
     private static void WriteDeployment(Utf8JsonWriter json, DeploymentReport d)
     {
         json.WriteString("file", d.File);
         json.WriteString("name", d.Name);
         json.WriteString("verdict", Words.Of(d.Verdict));
         json.WriteNumber("seconds", Math.Round(d.Seconds, 3));
+        if (d.Until.Count > 0)
+            List(json, "until", d.Until, line => WriteUntil(json, line));
         List(
             json,
             "obligations",

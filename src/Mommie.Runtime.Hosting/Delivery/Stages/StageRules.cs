@@ -1,4 +1,5 @@
 using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime.Hosting.Delivery.Stages;
 
@@ -13,13 +14,28 @@ internal sealed class StageRules
     public StageRules(Plan plan, IReadOnlyList<string> recordTypes, Principal me)
     {
         this.recordTypes = recordTypes;
-        lines = [.. (plan.Dissemination ?? []).Where(l => l.From.Contains(me.Name) && l.Stages.Count > 0)];
+        lines = [.. (plan.Dissemination ?? []).Where(l => l.From.Contains(me.Name))];
     }
 
     /// <summary>Whether every statement goes to each verifier at once.</summary>
-    public bool IsEmpty => lines.Count == 0;
+    public bool IsEmpty => lines.TrueForAll(line => line.Stages.Count == 0);
 
-    /// <summary>The line for a statement; null where it goes to the verifier at once.</summary>
+    /// <summary>The numbers of the record types whose delivery to someone ends at UNTIL; null if there are none.</summary>
+    public IReadOnlySet<int>? UntilTypes()
+    {
+        var verifiers = lines.Where(line => line.Until).SelectMany(line => line.To).Distinct().ToList();
+        var types = Enumerable
+            .Range(0, recordTypes.Count)
+            .Where(type => verifiers.Exists(verifier => Of(type, new(verifier)) is { Until: true }))
+            .ToHashSet();
+        return types.Count == 0 ? null : types;
+    }
+
+    /// <summary>Whether delivery to a receiver ends at UNTIL. It never does to a party that only attests.</summary>
+    public bool EndsAtUntil(WireStatement statement, Principal receiver) =>
+        Of(statement.RecordType, receiver) is { Until: true } && statement.Verifiers.Contains(receiver);
+
+    /// <summary>The line for a statement; null if none matches.</summary>
     public PlanDissemination? Of(int recordType, Principal verifier)
     {
         if (!first.TryGetValue((recordType, verifier), out var line))

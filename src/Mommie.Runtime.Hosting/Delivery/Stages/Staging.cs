@@ -31,7 +31,7 @@ internal sealed class Staging(
     /// <summary>Takes a verifier of a statement that begins to travel; false where it is to be sent it at once.</summary>
     public bool Takes(Publication publication, Outbox verifier)
     {
-        if (rules.IsEmpty || rules.Of(publication.Statement.RecordType, verifier.Verifier) is not { } line)
+        if (rules.Of(publication.Statement.RecordType, verifier.Verifier) is not { Stages.Count: > 0 } line)
         {
             return false;
         }
@@ -46,7 +46,8 @@ internal sealed class Staging(
         var name = beginning.Count == 0 ? "" : roster.NameOf(publication.Statement);
         foreach (var (line, verifiers) in beginning)
         {
-            var each = new Staged(publication, name, line.Stages, verifiers);
+            publication.StagedAs = name;
+            var each = new Staged(publication, name, line, verifiers);
             if (!staged.TryGetValue(name, out var others))
             {
                 staged.Add(name, others = []);
@@ -68,6 +69,32 @@ internal sealed class Staging(
             if (Remove(each, verifier))
             {
                 settle(each.Publication);
+            }
+        }
+    }
+
+    /// <summary>The UNTIL of a publication holds: its stages stop for the verifiers whose line ends there.</summary>
+    public void Stop(Publication publication)
+    {
+        foreach (var each in staged.GetValueOrDefault(publication.StagedAs ?? "")?.ToArray() ?? [])
+        {
+            if (each.Publication != publication)
+            {
+                continue;
+            }
+
+            foreach (
+                var verifier in each.Left.Where(v => rules.EndsAtUntil(publication.Statement, v.Verifier)).ToList()
+            )
+            {
+                Remove(each, verifier);
+                settle(publication);
+            }
+
+            if (each.Left.Count == 0)
+            {
+                each.Envelopes = null;
+                End(each);
             }
         }
     }
@@ -102,7 +129,7 @@ internal sealed class Staging(
     {
         while (each.Left.Count > 0 && each.Publication.IsLive)
         {
-            if (each.Stage == each.Stages.Count)
+            if (each.Stage == each.Line.Stages.Count)
             {
                 foreach (var verifier in each.Left)
                 {
@@ -113,7 +140,7 @@ internal sealed class Staging(
                 break;
             }
 
-            var stage = each.Stages[each.Stage++];
+            var stage = each.Line.Stages[each.Stage++];
             if (Run(stage, each))
             {
                 loop.Ready(node);
@@ -180,10 +207,11 @@ internal sealed class Staging(
             : null;
 
     // The first ones in the order of the plan, for they are the same for every issuer: who orders requests is among them sooner.
+    // Under UNTIL the others may never be served, so connected ones come first: a dead verifier costs no timeout.
     private bool Serve(Staged each, long count)
     {
         var first = each
-            .Left.OrderBy(v => roster.NumberOf(v.Verifier))
+            .Left.OrderBy(v => (each.Line.Until && v.Link is null, roster.NumberOf(v.Verifier)))
             .Take((int)Math.Min(count, int.MaxValue))
             .ToList();
         foreach (var verifier in first)
@@ -216,18 +244,13 @@ internal sealed class Staging(
         return message.WrittenSpan.ToArray();
     }
 
-    private sealed class Staged(
-        Publication publication,
-        string name,
-        IReadOnlyList<PlanStage> stages,
-        HashSet<Outbox> left
-    )
+    private sealed class Staged(Publication publication, string name, PlanDissemination line, HashSet<Outbox> left)
     {
         public Publication Publication => publication;
 
         public string Name => name;
 
-        public IReadOnlyList<PlanStage> Stages => stages;
+        public PlanDissemination Line => line;
 
         public HashSet<Outbox> Left => left;
 

@@ -129,6 +129,7 @@ internal sealed class NodeSnapshot(
         outbound.Courier!.Save(writer);
         outbound.SaveEffects(writer);
         outbound.Courier.Evidence.SaveRetired(writer);
+        outbound.Courier.SavePromises(writer);
     }
 
     private void LoadDelivery(SnapshotReader reader)

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using Mommie.Runtime.Nodes.Matching;
+using Mommie.Runtime.Nodes.Promises;
 using Mommie.Runtime.Wire;
 using Mommie.Runtime.Wire.Chunks;
 
@@ -33,7 +34,8 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     {
         ArgumentNullException.ThrowIfNull(setting);
         Me = me;
-        effects = new(host);
+        Promises = setting.UntilTypes is null ? null : new(this, host);
+        effects = new(Promises ?? host);
         Readers = new(this);
         Budgets = new(setting.BudgetPerIssuer);
         JoinQuotas = new(Budgets);
@@ -100,6 +102,9 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
 
     internal ChunkStore? Chunks => Setting.Chunks;
 
+    /// <summary>Null unless the deployment ends some delivery of this node at UNTIL.</summary>
+    internal PromiseTracker? Promises { get; }
+
     internal Budgets Budgets { get; }
 
     internal JoinQuotas JoinQuotas { get; }
@@ -123,7 +128,8 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     public Intake Deliver(WireStatement statement, bool cited)
     {
         ArgumentNullException.ThrowIfNull(statement);
-        return TableOf(statement.RecordType)?.Take(statement, cited, statement.Issuer) ?? Intake.NotNeeded;
+        var intake = TableOf(statement.RecordType)?.Take(statement, cited, statement.Issuer) ?? Intake.NotNeeded;
+        return Promises?.Observe(statement, intake) ?? intake;
     }
 
     /// <inheritdoc/>
@@ -131,7 +137,8 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     {
         ArgumentNullException.ThrowIfNull(statement);
         var payer = ReplaysFormat2 ? statement.Issuer : citer;
-        return TableOf(statement.RecordType)?.Take(statement, cited: true, payer) ?? Intake.NotNeeded;
+        var intake = TableOf(statement.RecordType)?.Take(statement, cited: true, payer) ?? Intake.NotNeeded;
+        return Promises?.Observe(statement, intake) ?? intake;
     }
 
     /// <summary>Changes the timeouts and the quota. Armed timers keep their deadlines, and held statements stay.</summary>

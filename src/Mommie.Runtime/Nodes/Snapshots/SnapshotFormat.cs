@@ -10,7 +10,12 @@ internal sealed class SnapshotFormat(NodeCore core, CoreState state)
 {
     private const ulong Version = 1;
 
+    // The same, followed by open promises.
+    private const ulong VersionWithPromises = 2;
+
     private readonly StatementFormat statements = new(core);
+
+    private bool HasPromises => core.Promises is { Count: > 0 };
 
     internal static WireWriter Writer(PrincipalTable principals) => new(principals) { Limit = Array.MaxLength };
 
@@ -43,6 +48,7 @@ internal sealed class SnapshotFormat(NodeCore core, CoreState state)
             }
         );
         state.Application.Write(writer, core.Chunks);
+        core.Promises?.Write(writer);
         return writer.ToArray();
     }
 
@@ -50,16 +56,19 @@ internal sealed class SnapshotFormat(NodeCore core, CoreState state)
     internal List<IHeldStatement> Load(ReadOnlySpan<byte> bytes)
     {
         var reader = Reader(bytes, core.Principals);
-        LoadHeader(ref reader);
+        var version = LoadHeader(ref reader);
         LoadVariables(ref reader);
         LoadCalls(ref reader);
         var held = ReadStatements(ref reader);
         LoadTransitions(ref reader);
         Require(
-            state.Application.TryLoad(ref reader, core.Chunks) && reader.TryEnd(),
+            state.Application.TryLoad(ref reader, core.Chunks) && (version == Version ? reader.TryEnd() : !reader.Rest.IsEmpty),
             ref reader,
             "the state of the application"
         );
+
+        // A revision of the plan may have turned UNTIL off.
+        Require(core.Promises?.TryLoad(ref reader) ?? true, ref reader, "an open promise");
         return held;
     }
 
@@ -117,7 +126,7 @@ internal sealed class SnapshotFormat(NodeCore core, CoreState state)
 
     private void WriteHeader(WireWriter writer)
     {
-        writer.WriteNumber(Version);
+        writer.WriteNumber(HasPromises ? VersionWithPromises : Version);
         writer.WriteText(core.Role);
         writer.WriteText(core.Me.Name);
         var counters = core.Counters;
@@ -129,13 +138,13 @@ internal sealed class SnapshotFormat(NodeCore core, CoreState state)
         }
     }
 
-    private void LoadHeader(ref WireReader reader)
+    private ulong LoadHeader(ref WireReader reader)
     {
         Require(reader.TryReadNumber(out var version), ref reader, "the header");
-        if (version != Version)
+        if (version is not (Version or VersionWithPromises))
         {
             throw new SnapshotException(
-                $"it has format {version}, and this runtime reads format {Version}: run the version of MOMMIE that wrote it"
+                $"it has format {version}, and this runtime reads formats {Version} and {VersionWithPromises}: run the version of MOMMIE that wrote it"
             );
         }
 
@@ -151,6 +160,7 @@ internal sealed class SnapshotFormat(NodeCore core, CoreState state)
             Cuts = ReadInteger(ref reader),
         };
         core.Resume(now, counters);
+        return version;
     }
 
     private void LoadVariables(ref WireReader reader)

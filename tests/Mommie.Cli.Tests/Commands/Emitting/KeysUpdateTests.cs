@@ -72,6 +72,33 @@ public sealed class KeysUpdateTests : IDisposable
     }
 
     [Fact]
+    public void UNTIL_is_a_setting_and_the_stages_before_it_are_not()
+    {
+        var program = Repository.PathOf("specs", "Register", "RegisterMasking.mommie");
+        var preferred = File.ReadAllText(Repository.PathOf("specs", "Register", "preferred.deploy"));
+        Outcome Keys(string deployment, params string[] options) =>
+            Tool.Run([
+                "keys",
+                program,
+                "--deployment",
+                scratch.Write("r.deploy", deployment),
+                "-o",
+                scratch.PathOf("r"),
+                .. options,
+            ]);
+
+        Assert.Equal(ExitCode.Ok, Keys(preferred.Replace(" UNTIL;", ""), "--addresses", "127.0.0.1:7300").Code);
+        Assert.Contains(
+            "revision 1\n  dissemination line 1: 500ms -> 500ms, UNTIL\n",
+            Keys(preferred, "--update").Output
+        );
+        Assert.Contains(
+            "[Dissemination] changed in more than its timeouts and UNTIL",
+            Keys(preferred.Replace("OPTIMISTIC(QUORUM) 500ms;", ""), "--update").Output
+        );
+    }
+
+    [Fact]
     public void Directories_that_are_updated_one_by_one_get_the_same_plan()
     {
         Assert.StartsWith("revision 1", Update("keys/s2", Deployment, "--timeout", "delay=1s").Output);

@@ -1,0 +1,218 @@
+/// UNTIL as a running node evaluates it. What the pattern reads of the firing and of the node's variables is captured when
+/// PUBLISH runs; the rest is a condition on each statement that arrives.
+module Mommie.Core.Semantics.Untils
+
+open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
+open Mommie.Core.Model.Types
+open Mommie.Core.Model.Tree
+
+/// An UNTIL that reads no variable, and no name of the firing.
+type Watch =
+    {
+        Pattern: Pattern
+        /// the names that the pattern reads instead, and what PUBLISH computes for each
+        Captured: (string * Expr) list
+        /// the fields whose values are fixed: they index open promises
+        Key: (Binder * Expr) list
+        /// the whole record, if it is fixed
+        Whole: Expr option
+        /// an Int field with a lower bound: it orders open promises
+        Bound: (Binder * Expr) option
+    }
+
+/// A PUBLISH with an UNTIL.
+type Site =
+    {
+        Publish: Publish
+        Until: Pattern
+        /// Error: why nodes do not evaluate it
+        Watch: Result<Watch, string>
+    }
+
+let private functionOf (node: Node) (name: string) : Function =
+    node.Functions |> List.find (fun f -> f.Name = name)
+
+/// `Walk.exists`, also inside the node FUNCTIONs that are called.
+let rec private reaches (node: Node) (condition: Expr -> bool) (e: Expr) : bool =
+    e
+    |> Walk.exists (fun part ->
+        match part.Node with
+        | CallNodeFunction(_, name, _) -> reaches node condition (functionOf node name).Body
+        | _ -> condition part)
+
+let private isVariable (e: Expr) : bool = e.Node.IsVariable
+
+let private queriesPool (e: Expr) : bool =
+    match e.Node with
+    | Known _ -> true
+    | SetComprehension(_, qualifiers)
+    | MapComprehension(_, _, qualifiers) -> qualifiers |> List.exists _.IsFromKnown
+    | _ -> false
+
+/// The names that a pattern or an expression inside it binds.
+let private innerNames (p: Pattern) : Set<string> =
+    let names = ResizeArray<string>()
+
+    let rules: Rewrite.Rules =
+        {
+            Rename =
+                fun name ->
+                    names.Add name
+                    name
+            Replace = fun e -> if e.Node.IsLocal then Some e else None
+        }
+
+    Rewrite.pattern rules p |> ignore
+    Set.ofSeq names
+
+/// Inlines the node FUNCTIONs that read variables, so that those can be captured.
+let private inlineFunctions (node: Node) (p: Pattern) : Pattern =
+    let calls = ref 0
+
+    let names =
+        Walk.patternExprs p
+        |> List.map Walk.localNames
+        |> Set.unionMany
+        |> (+) (innerNames p)
+
+    let rec unused (marker: string) : string =
+        if names |> Set.exists _.Contains(marker) then
+            unused (marker + "_")
+        else
+            marker
+
+    let rec inlineCall (e: Expr) : Expr option =
+        match e.Node with
+        | CallNodeFunction(_, name, arguments) when reaches node isVariable (functionOf node name).Body ->
+            let callee = functionOf node name
+            calls.Value <- calls.Value + 1
+            let suffix = unused "_" + string<int> calls.Value
+            let fresh = Rewrite.renaming (fun local -> local + suffix)
+
+            let bind (parameter: Binder) (argument: Expr) (body: Expr) =
+                { e with
+                    Node = Let(Rewrite.binder fresh parameter, argument, body)
+                }
+
+            Rewrite.expr fresh callee.Body
+            |> List.foldBack2 bind callee.Parameters arguments
+            |> Rewrite.expr (Rewrite.replacing inlineCall)
+            |> Some
+        | _ -> None
+
+    Rewrite.pattern (Rewrite.replacing inlineCall) p
+
+/// Whether an expression has the same value for every statement, whatever else the node holds.
+let private isIndependent (node: Node) (inner: Set<string>) (e: Expr) : bool =
+    Set.isEmpty (Set.intersect inner (Walk.localNames e))
+    && not (Walk.exists _.Node.IsIssuer e)
+    && not (reaches node queriesPool e)
+
+/// Whether snapshots have a format for any value of the type.
+let rec private isStorable (t: Type) : bool =
+    match t with
+    | TBottom
+    | TPart _ -> false
+    | TSet item
+    | TSeq item
+    | TOption item -> isStorable item
+    | TMap(key, value) -> isStorable key && isStorable value
+    | TTuple items -> List.forall isStorable items
+    | _ -> true
+
+/// Replaces the largest independent parts of a pattern by names.
+let private capture (node: Node) (inner: Set<string>) (p: Pattern) : Pattern * (string * Expr) list =
+    let captured = ResizeArray<string * Expr>()
+
+    let isState (e: Expr) = e.Node.IsLocal || isVariable e
+
+    let rules (isSafe: Expr -> bool) =
+        Rewrite.replacing (fun e ->
+            let isWhole = isState e || (isStorable e.Type && isSafe e)
+
+            if isWhole && isIndependent node inner e && Walk.exists isState e then
+                let name = $"#{captured.Count + 1}"
+                captured.Add(name, e)
+                Some { e with Node = Local name }
+            else
+                None)
+
+    // Slots and field values are always evaluated. In a WHERE, a condition may guard a part that can be undefined.
+    let slots = Rewrite.pattern (rules (fun _ -> true)) { p with Where = [] }
+    let where = p.Where |> List.map (Rewrite.expr (rules Totality.total))
+    { slots with Where = where }, List.ofSeq captured
+
+/// The field and its bound, in a condition such as `k.n >= e`.
+let private lowerBound (fields: Binder list) (p: Pattern) (isGiven: Expr -> bool) (e: Expr) : (Binder * Expr) option =
+    let bounded (field: Expr) (bound: Expr) =
+        match field.Node, p.Binder with
+        | Field({ Node = Local record }, name, _), Some binder when record = binder.Name && isGiven bound ->
+            Some(fields |> List.find (fun f -> f.Name = name), bound)
+        | _ -> None
+
+    match e.Node with
+    | Binary((BinaryOp.GreaterEqual | BinaryOp.Greater), field, bound)
+    | Binary((BinaryOp.LessEqual | BinaryOp.Less), bound, field) -> bounded field bound
+    | _ -> None
+
+let private watch (program: Program) (node: Node) (until: Pattern) : Watch =
+    let inlined = inlineFunctions node until
+    let inner = innerNames inlined
+    let pattern, captured = capture node inner inlined
+    let isGiven = isIndependent node inner
+    let fields = (program.Records |> List.find (fun r -> r.Name = until.Record)).Fields
+
+    let fixedValue (field: Binder, value: FieldConstraint) =
+        match value with
+        | Equals e when isGiven e -> Some(field, e)
+        | _ -> None
+
+    {
+        Pattern = pattern
+        Captured = captured
+        Key = List.zip fields pattern.Fields |> List.choose fixedValue
+        Whole = pattern.Is |> List.tryFind isGiven
+        Bound =
+            pattern.Where
+            |> List.collect Walk.conjuncts
+            |> List.tryPick (lowerBound fields pattern isGiven)
+    }
+
+/// A statement is tested once, when it arrives, so a condition that it has met must stay true.
+let private obstacle (node: Node) (statement: Statement) (until: Pattern) : string option =
+    let looks =
+        Polarity.ofUntil
+            { node with
+                Init = Some [ statement ]
+                Transitions = []
+            }
+
+    if Walk.patternExprs until |> List.exists (reaches node _.Node.IsCallReads) then
+        Some "it calls an EXTERN READS"
+    elif looks |> List.exists (fun look -> look.Sense <> Polarity.Sense.Positive) then
+        Some "it has a KNOWN that further statements could falsify"
+    else
+        None
+
+/// The PUBLISHs of a node that have an UNTIL, in source order.
+let ofNode (program: Program) (node: Node) : Site list =
+    let site (statement: Statement) : Site option =
+        match statement.Node with
+        | PublishStatement({ Until = Some until } as publish) ->
+            Some
+                {
+                    Publish = publish
+                    Until = until
+                    Watch =
+                        match obstacle node statement until with
+                        | Some reason -> Error reason
+                        | None -> Ok(watch program node until)
+                }
+        | _ -> None
+
+    Walk.nodeStatements node |> List.choose site
+
+/// Whether any PUBLISH of the program has an UNTIL.
+let existsIn (program: Program) : bool =
+    program.Nodes |> List.exists (ofNode program >> List.isEmpty >> not)

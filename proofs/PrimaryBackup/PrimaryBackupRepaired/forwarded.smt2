@@ -1,0 +1,3352 @@
+; PrimaryBackupRepaired, deployment forwarded: every text that the solver was given.
+; A text has two answers: its premises alone, then with the negated claim.
+; obligations.json says whose they are.
+
+; ==== COVER-71a8dbbb: Request, Submit
+; COVER: every pair of an issuer and a verifier of Request has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies line.authentication.1))
+(reset)
+; COVER: every pair of an issuer and a verifier of Request has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies line.authentication.1 negated-claim))
+
+; ==== COVER-994b7ceb: Request, Submit
+(reset)
+; COVER: every auditor of Request has a line under [Non-repudiation] or [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i a t) covered)))
+(assert (=> line.non-repudiation.1 (=> (non-repudiation.1 i a t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors applies line.authentication.1 line.non-repudiation.1))
+(reset)
+; COVER: every auditor of Request has a line under [Non-repudiation] or [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i a t) covered)))
+(assert (=> line.non-repudiation.1 (=> (non-repudiation.1 i a t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors applies line.authentication.1 line.non-repudiation.1 negated-claim))
+
+; ==== COVER-fca556bc: Order, Assign
+(reset)
+; COVER: every pair of an issuer and a verifier of Order has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Order type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> site-issuer (= i const.PRIMARY)))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles constant.PRIMARY site site-issuer verifiers applies line.authentication.1 line.authentication.2))
+(reset)
+; COVER: every pair of an issuer and a verifier of Order has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Order type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> site-issuer (= i const.PRIMARY)))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles constant.PRIMARY site site-issuer verifiers applies line.authentication.1 line.authentication.2 negated-claim))
+
+; ==== COVER-abfbfb27: Reply, Execute
+(reset)
+; COVER: every pair of an issuer and a verifier of Reply has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2))
+(reset)
+; COVER: every pair of an issuer and a verifier of Reply has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2 negated-claim))
+
+; ==== BIND-d25eb42a: Request, Submit
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.1 mac.SHA-256))
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.1 mac.SHA-256 negated-claim))
+
+; ==== BIND-814c26a9: Request, Submit
+(reset)
+; BIND: a token of RSA fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C -> * : RSA
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.token one-token))
+(assert (=> collisions.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors applies given.token line.non-repudiation.1 collisions.SHA-256))
+(reset)
+; BIND: a token of RSA fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C -> * : RSA
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.token one-token))
+(assert (=> collisions.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors applies given.token line.non-repudiation.1 collisions.SHA-256 negated-claim))
+
+; ==== BIND-15a2e7ec: Order, Assign
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun intake () Bool) ; a node believes Order of an issuer only if one PUBLISH can have both that issuer and this node among its verifiers or auditors (INTAKE)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Order type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1) (= t type.other.2)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> intake (= i const.PRIMARY)))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles constant.PRIMARY site intake verifiers applies given.token line.authentication.2 mac.SHA-256))
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun intake () Bool) ; a node believes Order of an issuer only if one PUBLISH can have both that issuer and this node among its verifiers or auditors (INTAKE)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Order type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1) (= t type.other.2)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> intake (= i const.PRIMARY)))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles constant.PRIMARY site intake verifiers applies given.token line.authentication.2 mac.SHA-256 negated-claim))
+
+; ==== BIND-de3e344e: Reply, Execute
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.1 mac.SHA-256))
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.1 mac.SHA-256 negated-claim))
+
+; ==== KEYS-0cfcf17a: Request, Submit
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-3d368e28: Request, Submit
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of RSA for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C -> * : RSA
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun unforgeable.RSA () Bool) ; tokens of RSA cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> unforgeable.RSA (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.RSA honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of RSA for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C -> * : RSA
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun unforgeable.RSA () Bool) ; tokens of RSA cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> unforgeable.RSA (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.RSA honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-3131d3c6: Order, Assign
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Order type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.2 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Order type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.2 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-64e3e47a: Reply, Execute
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart negated-claim))
+
+; ==== VERIFY-81a2ce14: Request, Submit
+(reset)
+; VERIFY: Request of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> line.authentication.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.1))
+(reset)
+; VERIFY: Request of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> line.authentication.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.1 negated-claim))
+
+; ==== VERIFY-e04cfd2f: Request, Submit
+(reset)
+; VERIFY: Request of an honest issuer is accepted as auditable by every honest verifier by RSA
+; C -> * : RSA
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies auditors given.auditor line.non-repudiation.1))
+(reset)
+; VERIFY: Request of an honest issuer is accepted as auditable by every honest verifier by RSA
+; C -> * : RSA
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies auditors given.auditor line.non-repudiation.1 negated-claim))
+
+; ==== VERIFY-9cdfd55a: Request, Submit
+(reset)
+; VERIFY: Request is accepted by every honest verifier when it comes by OPTIMISTIC(PRIMARY)
+; C <-> R : HMAC-SHA256 by dissemination.1 stage 1 OPTIMISTIC(PRIMARY)
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun relay () Principal)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun dissemination.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (role.Client a) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun honest.relay () Bool) ; relay is honest
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (and (authentication.1 i n t) (dissemination.1 i n t) (= relay const.PRIMARY) (not (= relay n)))))
+(assert (=> honest.relay (not (corrupt relay))))
+(assert (=> line.authentication.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles constant.PRIMARY site verifiers honest.i honest.n given.published applies honest.relay line.authentication.1))
+(reset)
+; VERIFY: Request is accepted by every honest verifier when it comes by OPTIMISTIC(PRIMARY)
+; C <-> R : HMAC-SHA256 by dissemination.1 stage 1 OPTIMISTIC(PRIMARY)
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun relay () Principal)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun dissemination.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (role.Client a) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun honest.relay () Bool) ; relay is honest
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (and (authentication.1 i n t) (dissemination.1 i n t) (= relay const.PRIMARY) (not (= relay n)))))
+(assert (=> honest.relay (not (corrupt relay))))
+(assert (=> line.authentication.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles constant.PRIMARY site verifiers honest.i honest.n given.published applies honest.relay line.authentication.1 negated-claim))
+
+; ==== VERIFY-773eb5e3: Request, Submit
+(reset)
+; VERIFY: Request is accepted by every honest verifier when it comes by OPTIMISTIC(PRIMARY)
+; C -> * : RSA by dissemination.1 stage 1 OPTIMISTIC(PRIMARY)
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(declare-fun relay () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(define-fun dissemination.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (role.Client a) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun honest.relay () Bool) ; relay is honest
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (and (non-repudiation.1 i a t) (dissemination.1 i n t) (= relay const.PRIMARY) (not (= relay n)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> honest.relay (not (corrupt relay))))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles constant.PRIMARY site verifiers honest.i honest.n given.published applies auditors given.auditor honest.relay line.non-repudiation.1))
+(reset)
+; VERIFY: Request is accepted by every honest verifier when it comes by OPTIMISTIC(PRIMARY)
+; C -> * : RSA by dissemination.1 stage 1 OPTIMISTIC(PRIMARY)
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(declare-fun relay () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(define-fun dissemination.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (role.Client a) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun honest.relay () Bool) ; relay is honest
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (and (non-repudiation.1 i a t) (dissemination.1 i n t) (= relay const.PRIMARY) (not (= relay n)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> honest.relay (not (corrupt relay))))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles constant.PRIMARY site verifiers honest.i honest.n given.published applies auditors given.auditor honest.relay line.non-repudiation.1 negated-claim))
+
+; ==== VERIFY-c62519ba: Order, Assign
+(reset)
+; VERIFY: Order of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Order type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> site-issuer (= i const.PRIMARY)))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> line.authentication.2 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles constant.PRIMARY site site-issuer verifiers honest.i honest.n given.published applies line.authentication.2))
+(reset)
+; VERIFY: Order of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Order type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> site-issuer (= i const.PRIMARY)))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> line.authentication.2 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles constant.PRIMARY site site-issuer verifiers honest.i honest.n given.published applies line.authentication.2 negated-claim))
+
+; ==== VERIFY-dc73dde8: Reply, Execute
+(reset)
+; VERIFY: Reply of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> line.authentication.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.1))
+(reset)
+; VERIFY: Reply of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> line.authentication.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.1 negated-claim))
+
+; ==== AUTHENTIC-14fdf99c: Request, Submit
+(reset)
+; AUTHENTIC: an honest receiver accepts Request as from an honest member of C by HMAC-SHA256 only if that one published exactly it, for that receiver
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens))
+(reset)
+; AUTHENTIC: an honest receiver accepts Request as from an honest member of C by HMAC-SHA256 only if that one published exactly it, for that receiver
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens negated-claim))
+
+; ==== AUTHENTIC-edb3d502: Order, Assign
+(reset)
+; AUTHENTIC: an honest receiver accepts Order as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun intake () Bool) ; a node believes Order of an issuer only if one PUBLISH can have both that issuer and this node among its verifiers or auditors (INTAKE)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Order type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1) (= t type.other.2)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> intake (= i const.PRIMARY)))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles constant.PRIMARY site intake verifiers honest.i honest.n applies given.intended line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens))
+(reset)
+; AUTHENTIC: an honest receiver accepts Order as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun intake () Bool) ; a node believes Order of an issuer only if one PUBLISH can have both that issuer and this node among its verifiers or auditors (INTAKE)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Order type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1) (= t type.other.2)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> intake (= i const.PRIMARY)))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles constant.PRIMARY site intake verifiers honest.i honest.n applies given.intended line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens negated-claim))
+
+; ==== AUTHENTIC-f1c14a70: Reply, Execute
+(reset)
+; AUTHENTIC: an honest receiver accepts Reply as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens))
+(reset)
+; AUTHENTIC: an honest receiver accepts Reply as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens negated-claim))
+
+; ==== AUDIT-SOUND-b1525fc9: Request, Submit
+(reset)
+; AUDIT-SOUND: an honest auditor is convinced that an honest member of C published Request, auditable by it, only if that is so, whoever shows the evidence
+; C -> * : RSA
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun convinced () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun unforgeable.RSA () Bool) ; tokens of RSA cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> given.intended (in a A)))
+(assert (=> unforgeable.RSA (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (=> convinced accepts.1)))
+(assert (=> negated-claim (and convinced (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.i honest.a applies given.shown given.intended line.non-repudiation.1 unforgeable.RSA honest-tokens))
+(reset)
+; AUDIT-SOUND: an honest auditor is convinced that an honest member of C published Request, auditable by it, only if that is so, whoever shows the evidence
+; C -> * : RSA
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun convinced () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun unforgeable.RSA () Bool) ; tokens of RSA cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> given.intended (in a A)))
+(assert (=> unforgeable.RSA (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (=> convinced accepts.1)))
+(assert (=> negated-claim (and convinced (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.i honest.a applies given.shown given.intended line.non-repudiation.1 unforgeable.RSA honest-tokens negated-claim))
+
+; ==== AUDIT-TRANSFER-7909eb97: Request, Submit
+(reset)
+; AUDIT-TRANSFER: what an honest verifier has accepted as auditable Request convinces every honest auditor that is shown it, even when the issuer is corrupt
+; C -> * : RSA
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun convinced () Bool)
+(declare-fun verifies () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; the statement names the verifier and the auditor; the auditor is another than the verifier
+(declare-fun given.auditable () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun one-rule.RSA () Bool) ; all nodes check tokens of RSA by one rule, so that what one accepts none refuses (ONE-RULE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.intended (and (in v V) (in a A) (not (= a v)))))
+(assert (=> given.auditable accepted))
+(assert (=> line.non-repudiation.1 (=> accepted verifies)))
+(assert (=> one-rule.RSA (=> verifies convinced)))
+(assert (=> negated-claim (not convinced)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.RSA))
+(reset)
+; AUDIT-TRANSFER: what an honest verifier has accepted as auditable Request convinces every honest auditor that is shown it, even when the issuer is corrupt
+; C -> * : RSA
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun convinced () Bool)
+(declare-fun verifies () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; the statement names the verifier and the auditor; the auditor is another than the verifier
+(declare-fun given.auditable () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun one-rule.RSA () Bool) ; all nodes check tokens of RSA by one rule, so that what one accepts none refuses (ONE-RULE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.intended (and (in v V) (in a A) (not (= a v)))))
+(assert (=> given.auditable accepted))
+(assert (=> line.non-repudiation.1 (=> accepted verifies)))
+(assert (=> one-rule.RSA (=> verifies convinced)))
+(assert (=> negated-claim (not convinced)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.RSA negated-claim))
+
+; ==== CITE-b2de246f: Order, Assign
+(reset)
+; CITE: every verifier of Order is an auditor of the Request that is cited to it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Order type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> site-issuer (= i const.PRIMARY)))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> negated-claim (not (role.Replica n))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles constant.PRIMARY site site-issuer verifiers applies))
+(reset)
+; CITE: every verifier of Order is an auditor of the Request that is cited to it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Order type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> site-issuer (= i const.PRIMARY)))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> negated-claim (not (role.Replica n))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles constant.PRIMARY site site-issuer verifiers applies negated-claim))
+
+; ==== MERGE-68f83b84: Request, Submit
+(reset)
+; MERGE: who counts issuers of Request counts each once: no token of HMAC-SHA256 is the word of two
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Request
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Client j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> line.authentication.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting))
+(reset)
+; MERGE: who counts issuers of Request counts each once: no token of HMAC-SHA256 is the word of two
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Request
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Client j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> line.authentication.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting negated-claim))
+
+; ==== MERGE-8ea5e886: Request, Submit
+(reset)
+; MERGE: who counts issuers of Request counts each once: no token of RSA is the word of two
+; C -> * : RSA
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Request
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Client j) (not (= j i)) (not (= j a)))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> line.non-repudiation.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting))
+(reset)
+; MERGE: who counts issuers of Request counts each once: no token of RSA is the word of two
+; C -> * : RSA
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (role.Client a))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Request
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C -> * : RSA
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Client j) (not (= j i)) (not (= j a)))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> line.non-repudiation.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting negated-claim))
+
+; ==== MERGE-3a380ecc: Reply, Execute
+(reset)
+; MERGE: who counts issuers of Reply counts each once: no token of HMAC-SHA256 is the word of two
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Reply
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> line.authentication.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting))
+(reset)
+; MERGE: who counts issuers of Reply counts each once: no token of HMAC-SHA256 is the word of two
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Reply
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> line.authentication.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting negated-claim))
+
+; ==== LIVE-ab38e71a: Request, Submit
+(reset)
+; LIVE: the stage OPTIMISTIC(PRIMARY) ends, and unicast to every verifier follows it
+; C -> R : OPTIMISTIC(PRIMARY); UNTIL
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun may-stop (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun reached () Bool)
+(define-fun dissemination.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (role.Client a) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.dissemination.1 () Bool) ; C -> R : OPTIMISTIC(PRIMARY); UNTIL
+(declare-fun unicast () Bool) ; unicast to all intended verifiers is always the last stage
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (dissemination.1 i n t)))
+(assert (=> unicast (=> true reached)))
+(assert (=> negated-claim (not reached)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies line.dissemination.1 unicast))
+(reset)
+; LIVE: the stage OPTIMISTIC(PRIMARY) ends, and unicast to every verifier follows it
+; C -> R : OPTIMISTIC(PRIMARY); UNTIL
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun may-stop (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun reached () Bool)
+(define-fun dissemination.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (role.Client a) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.dissemination.1 () Bool) ; C -> R : OPTIMISTIC(PRIMARY); UNTIL
+(declare-fun unicast () Bool) ; unicast to all intended verifiers is always the last stage
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (dissemination.1 i n t)))
+(assert (=> unicast (=> true reached)))
+(assert (=> negated-claim (not reached)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies line.dissemination.1 unicast negated-claim))
