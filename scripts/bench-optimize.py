@@ -95,16 +95,16 @@ def race(program: Path, deployments: list[Path], clients: int, options: argparse
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("programs", nargs="*", metavar="PROGRAM", help=f"of {', '.join(PROGRAMS)} (default: the first three)")
+    parser.add_argument("programs", nargs="*", metavar="PROGRAM", help=f"of {', '.join(PROGRAMS)} (default: all)")
     parser.add_argument("--clients", type=int, nargs="+", default=[1, 64], help="the loads (default: %(default)s)")
     parser.add_argument("--seconds", type=float, default=10, help="the length of a run (default: %(default)s)")
-    parser.add_argument("--rounds", type=int, default=3, help="interleaved runs of each; 0 only searches (default: %(default)s)")
+    parser.add_argument("--rounds", type=int, default=3, help="interleaved runs; 0 only searches (default: %(default)s)")
     parser.add_argument("--only", nargs="+", metavar="DEPLOYMENT", help="compare with these and each program's first")
-    parser.add_argument("--keep", type=Path, metavar="DIR", help="keep the optimized files here, and reuse those that exist")
+    parser.add_argument("--keep", type=Path, metavar="DIR", help="keep the optimized files here, and reuse them")
     options = parser.parse_args()
     if unknown := [name for name in options.programs if name not in PROGRAMS]:
         parser.error(f"unknown program {unknown[0]}")
-    names = options.programs or list(PROGRAMS)[:3]
+    names = options.programs or list(PROGRAMS)
     with tempfile.TemporaryDirectory() as scratch:
         options.keep = options.keep or Path(scratch)
         results = [compare(name, clients, options) for name in names for clients in options.clients]

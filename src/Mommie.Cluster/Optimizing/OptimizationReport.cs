@@ -48,6 +48,9 @@ internal sealed record OptimizationReport
     /// <summary>Everything that was tried: the chosen deployment, then the others from the cheapest on.</summary>
     internal required IReadOnlyList<Alternative> Alternatives { get; init; }
 
+    /// <summary>The mechanisms whose tokens the workload needs under the chosen deployment.</summary>
+    internal required IReadOnlyList<string> Mechanisms { get; init; }
+
     /// <summary>This machine's prices.</summary>
     internal required Prices Prices { get; init; }
 

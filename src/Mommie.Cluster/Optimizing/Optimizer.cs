@@ -25,7 +25,7 @@ internal sealed record OptimizationTask(
     RunOptions Workload
 )
 {
-    /// <summary>The executable that node processes run, if the best candidates are to be measured; otherwise null.</summary>
+    /// <summary>The executable that node processes run; null unless the best candidates are to be measured.</summary>
     internal string? NodeHost { get; init; }
 
     /// <summary>Prices to use instead of measured ones, which makes the result reproducible.</summary>
@@ -173,6 +173,7 @@ internal sealed class Optimizer(RunContext context, OptimizationTask task, strin
                         t == start
                     )),
             ],
+            Mechanisms = [.. chosen.Estimate!.Usage.Tokens.Keys],
             Prices = prices,
             Diagnostics = Prove(text),
         };

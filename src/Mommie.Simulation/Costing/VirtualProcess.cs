@@ -3,8 +3,8 @@ using Mommie.Runtime.Hosting.Loops;
 namespace Mommie.Simulation.Costing;
 
 /// <summary>
-/// The event loop of one process in virtual time. As in the real one, an iteration takes everything that has arrived, so
-/// a busy process forms larger batches, and nodes that share a process share their writes.
+/// The event loop of one process in virtual time. As in the real one, an iteration takes everything that has arrived,
+/// so a busy process forms larger batches, and nodes that share a process share their writes.
 /// </summary>
 internal sealed class VirtualProcess(VirtualMachine machine) : ILoop
 {

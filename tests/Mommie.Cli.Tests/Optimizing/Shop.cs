@@ -1,6 +1,6 @@
 namespace Mommie.Cli.Tests.Optimizing;
 
-/// <summary>A small program with something to optimize: orders need signatures, and repeat what the store already has.</summary>
+/// <summary>A small program whose orders need signatures, and repeat what the store already has.</summary>
 internal static class Shop
 {
     internal const string Program = """

@@ -27,7 +27,7 @@ internal static class OptimizationText
             .. Decisions(report, style),
             .. TableOf("SIMULATED, PER REQUEST", shown, a => a.Estimated, style),
             .. TableOf("MEASURED, PER REQUEST", measured, a => a.Measured, style),
-            PricesOf(report.Prices, report.Decisions.Select(d => d.Line.Value)),
+            PricesOf(report.Prices, report.Mechanisms),
             $"wrote {file}: proved, optimized for {report.Objective.ToString().ToLowerInvariant()} with {load}{rest}",
         ];
     }
@@ -77,13 +77,11 @@ internal static class OptimizationText
     private static string Describe(Change change) =>
         change.Value is null ? $"no [{change.Section}] {change.Subject}" : $"{change.Subject} : {change.Value}";
 
-    private static string PricesOf(Prices prices, IEnumerable<string?> chosen)
+    private static string PricesOf(Prices prices, IEnumerable<string> mechanisms)
     {
-        var tokens = chosen
-            .OfType<string>()
-            .Distinct()
-            .Where(prices.Tokens.ContainsKey)
-            .Select(name => $"{name} {Price(prices.Tokens[name].Seal)} + {Price(prices.Tokens[name].Open)}, ");
+        var tokens = mechanisms.Select(name =>
+            $"{name} seal {Price(prices.Tokens[name].Seal)} open {Price(prices.Tokens[name].Open)}, "
+        );
         return $"prices in us: {string.Concat(tokens)}message {Price(prices.Message)}, "
             + $"KB {Price(1000 * prices.Byte)}, step {Price(prices.Step)}; {Words.Count(prices.Cores, "core")}";
     }
