@@ -21,8 +21,8 @@ LONGEST_SEARCH = 120
 # Each program's deployments without a trusted party, a group key or a channel. The first gives constants and timeouts.
 PROGRAMS = {
     "Pbft": ("Pbft", ["mixed", "signatures", "relayed", "flooded", "matrix"]),
-    "PrimaryBackupRepaired": ("PrimaryBackup", ["audited", "batched", "referenced", "disseminated", "matrix"]),
-    "RegisterMasking": ("Register", ["hmac"]),
+    "PrimaryBackupRepaired": ("PrimaryBackup", ["audited", "batched", "referenced", "disseminated", "matrix", "preferred", "forwarded"]),
+    "RegisterMasking": ("Register", ["hmac", "preferred"]),
     "PbftService": ("Services", ["pbft"]),
 }
 

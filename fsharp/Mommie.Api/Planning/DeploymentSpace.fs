@@ -59,12 +59,18 @@ type DeploymentSpace internal (o: OpenDeployment, choices: Choices.Choice list, 
     let tolerated =
         lazy (judge start |> snd |> warningsOf |> List.countBy _.Code |> Map.ofList)
 
-    // Such as an UNTIL that no PROPERTY justifies.
-    let newWarning (result: Results.DeploymentResult) : string option =
+    let evidence = UntilEvidence o
+
+    let newWarning (tree: DeploymentTree.Deployment) (result: Results.DeploymentResult) : string option =
         warningsOf result
         |> List.groupBy _.Code
         |> List.tryFind (fun (code, all) -> all.Length > (tolerated.Value.TryFind code |> Option.defaultValue 0))
-        |> Option.map (fun (code, _) -> $"verify warns ({code})")
+        |> Option.map (fun (code, all) -> $"{code}: {(List.last all).Message.Split(':')[0]}")
+        |> Option.orElseWith (fun () ->
+            if evidence.Justifies tree then
+                None
+            else
+                Some "MOM3031: no PROPERTY was shown to hold with a second call")
 
     let obstacleOf (result: Results.DeploymentResult) : string =
         match
@@ -112,7 +118,7 @@ type DeploymentSpace internal (o: OpenDeployment, choices: Choices.Choice list, 
             | Ok plan ->
                 {
                     Plan = plan
-                    Obstacle = newWarning result |> Option.toObj
+                    Obstacle = newWarning tree result |> Option.toObj
                 }
             | Error problems ->
                 {
@@ -204,6 +210,7 @@ type DeploymentSpaces =
                     let o =
                         {
                             Program = program
+                            ProgramSource = source
                             ProgramHash = Identity.programHash written
                             Source = { deployment with Text = formatted }
                             Original = tree

@@ -11,6 +11,7 @@ open Mommie.Proof.Optimizing
 type internal OpenDeployment =
     {
         Program: Model.Tree.Program
+        ProgramSource: SourceText
         ProgramHash: string
         Source: SourceText
         /// the tree of the file as the user wrote it, for diagnostics

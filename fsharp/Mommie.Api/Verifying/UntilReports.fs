@@ -70,7 +70,8 @@ let private report (models: ModelReport list) (line: UntilLines.UntilLine) : Unt
         CoversSecondCall = List.isEmpty (UntilLines.uncovered line (standing models line))
     }
 
-let private isUntil (stage: DeploymentTree.Stage) : bool =
+/// Whether a stage is the word UNTIL.
+let isUntil (stage: DeploymentTree.Stage) : bool =
     match stage.Mechanism with
     | DeploymentTree.Chosen(name, _, _) -> name.Text = "UNTIL"
     | DeploymentTree.Open _ -> false

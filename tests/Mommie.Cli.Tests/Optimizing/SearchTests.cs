@@ -64,6 +64,41 @@ public sealed class SearchTests
         Assert.DoesNotContain("Ask.item", report.Text);
     }
 
+    [Theory]
+    [InlineData(2, "c.answered == 2", null)]
+    [InlineData(1, "c.answered == 1", "MOM3031: no MODEL checks a PROPERTY with a second call of `ask`")]
+    [InlineData(2, "c.answered == 3", "MOM3031: no PROPERTY was shown to hold with a second call")]
+    public void Delivery_ends_at_UNTIL_only_if_a_PROPERTY_holds_with_a_second_call(
+        int calls,
+        string goal,
+        string? obstacle
+    )
+    {
+        TestTier.SkipUnlessLong("it compiles another program");
+        var program = $$$"""
+            PROGRAM Echo
+            ROLE Client C; ROLE Server S;
+            ASSUME COUNT(S) == 3;
+            RECORD Ask { Int n; } RECORD Answer { Int n; }
+            NODE Client IN C {
+              VAR Int asked <- 0; VAR Int answered <- 0;
+              INPUT ask(); OUTPUT done(Int n);
+              ON ask() @@{
+                asked <- asked + 1;
+                PUBLISH [ME, S, NOONE] Ask(asked) UNTIL [S >= 2, ME, NOONE] Answer {{ n == asked; }};
+              @@}
+              WHEN [S >= 2, ME, NOONE] Answer a @@{ answered <- answered + 1; EMIT done(a.n); @@}
+            }
+            NODE Server IN S { WHEN [c C == 1, ME, NOONE] Ask a @@{ PUBLISH [ME, c, NOONE] Answer(a.n); @@} }
+            PROPERTY Answered : FORALL c IN C : c.asked == {{{calls}}} LEADSTO {{{goal}}}
+            MODEL m { C = {c1}; S = {s1, s2, s3}; INPUT ask AT MOST {{{calls}}}; }
+            """;
+        var report = Optimize(Objective.Cpu, clients: 1, input: (program, ""));
+        Assert.Equal(obstacle is null, report.Text.Contains("Ask: C -> S : OPTIMISTIC(QUORUM) 500ms; UNTIL;"));
+        var cheapest = report.Alternatives.MinBy(a => a.Estimated?.Messages ?? double.MaxValue)!;
+        Assert.Equal((4, obstacle), (cheapest.Estimated!.Messages, cheapest.Obstacle));
+    }
+
     [Fact]
     public void Equal_prices_give_equal_files()
     {
@@ -75,14 +110,15 @@ public sealed class SearchTests
         Objective objective,
         int clients,
         string? call = null,
-        Prices? prices = null
+        Prices? prices = null,
+        (string Program, string Deployment)? input = null
     )
     {
         using var scratch = new Scratch();
         using var progress = new Cli.Rendering.ProgressLine(new Terminal());
         var task = new OptimizationTask(
-            new(scratch.PathOf("Shop.mommie"), Shop.Program),
-            new("open.deploy", TestTier.Size(Shop.Authenticated, Shop.Open)),
+            new(scratch.PathOf("Shop.mommie"), input?.Program ?? Shop.Program),
+            new("open.deploy", input?.Deployment ?? TestTier.Size(Shop.Authenticated, Shop.Open)),
             "fast.deploy",
             objective,
             new() { Plan = new PlanOptions(), FirstAddress = null },

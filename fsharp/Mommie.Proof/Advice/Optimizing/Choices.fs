@@ -214,15 +214,26 @@ let private relayStage (relay: string) : Candidate =
 let private quorumStage: Candidate =
     candidate NoToken "a preferred quorum first" "OPTIMISTIC(QUORUM)"
 
-let private stopping (stage: Candidate) : Candidate =
+// A stage must outlast slow answers, or everybody is served anyway, but end before the program suspects a fault.
+let private timed (load: Load) (stage: Candidate) : Candidate =
+    let milliseconds =
+        load.ShortestTimeout
+        |> Option.fold (fun longest timeout -> min longest (timeout / 2000L)) 500L
+        |> max 1L
+
     { stage with
-        Value = stage.Value |> Option.map (fun value -> value + "; UNTIL")
-        Purpose = stage.Purpose + ", and nobody else after UNTIL"
+        Value = stage.Value |> Option.map (fun value -> $"{value} {milliseconds}ms")
+    }
+
+let private stopping (load: Load) (stage: Candidate) : Candidate =
+    { stage with
+        Value = (timed load stage).Value |> Option.map (fun value -> value + "; UNTIL")
+        Purpose = stage.Purpose + "; ending at UNTIL relies on the program's PROPERTYs"
     }
 
 let private unicast: Candidate = noLine "unicast"
 
-let private stageHoles (program: Program) (tree: Deployment) (flows: Flow list) : Choice list =
+let private stageHoles (program: Program) (tree: Deployment) (flows: Flow list) (load: Load) : Choice list =
     let lines =
         Edits.entries tree
         |> List.choose (fun entry ->
@@ -243,8 +254,9 @@ let private stageHoles (program: Program) (tree: Deployment) (flows: Flow list) 
             let candidates =
                 match written with
                 // Without any line but the last, a later one would match in its place.
-                | [ { Timeout = None } ] when index = lines.Length - 1 -> unicast :: stages @ [ stopping quorumStage ]
-                | [ { Timeout = None } ] -> stages @ [ stopping quorumStage ]
+                | [ { Timeout = None } ] when index = lines.Length - 1 ->
+                    unicast :: stages @ [ stopping load quorumStage ]
+                | [ { Timeout = None } ] -> stages @ [ stopping load quorumStage ]
                 | _ -> stages
 
             for hole in holesOf (written |> List.map _.Mechanism) do
@@ -252,7 +264,7 @@ let private stageHoles (program: Program) (tree: Deployment) (flows: Flow list) 
     ]
 
 // Stages save nothing unless UNTIL spares some verifiers, or a relay spares the issuer.
-let private disseminationChoices (program: Program) (flows: Flow list) : Choice list =
+let private disseminationChoices (program: Program) (flows: Flow list) (load: Load) : Choice list =
     flows
     |> List.filter _.Site.Until.IsSome
     |> List.groupBy (fun flow -> $"{flow.Site.Record}: {flow.Issuer} -> {flow.Verifier}")
@@ -260,7 +272,12 @@ let private disseminationChoices (program: Program) (flows: Flow list) : Choice 
         let relays =
             own |> List.collect (relaysOf program) |> List.distinct |> List.map relayStage
 
-        { choice SectionKind.Dissemination Appended subject (unicast :: stopping quorumStage :: relays) with
+        { choice
+              SectionKind.Dissemination
+              Appended
+              subject
+              (unicast :: List.map (stopping load) (quorumStage :: relays)
+               @ List.map (timed load) relays) with
             Records = recordsOf own
         })
 
@@ -314,9 +331,9 @@ let all (program: Program) (tree: Deployment) (load: Load) : Choice list =
     let flows = Flows.ofProgram program
 
     mechanismChoices program tree palette
-    @ stageHoles program tree flows
+    @ stageHoles program tree flows load
     @ batchingChoices flows load
-    @ disseminationChoices program flows
+    @ disseminationChoices program flows load
     @ referenceChoices program tree palette flows
 
 /// The choices without the added mechanism lines that no statement uses, according to `isUsed` of their index.

@@ -71,7 +71,7 @@ internal static class OptimizationText
             alternative.Changes.Count == 0 ? "chosen"
             : alternative.IsBaseline ? "starting point"
             : string.Join("; ", alternative.Changes.Select(Describe));
-        return alternative.Obstacle is { } obstacle ? $"{what} ({obstacle})" : what;
+        return alternative.Obstacle is { } obstacle ? $"{what} (refused: {obstacle})" : what;
     }
 
     private static string Describe(Change change) =>
