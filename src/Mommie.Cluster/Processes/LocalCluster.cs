@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Mommie.Cluster.Measuring;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Hosting.Connections.Security;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
@@ -63,7 +64,7 @@ internal sealed class LocalCluster : IAsyncDisposable
             var placed =
                 namespaces?.Assign(plan, p => casting.Serves(plan, p))
                 ?? Ports.Assign(plan, p => casting.Serves(plan, p));
-            if (KeyDirectories.Create(placed, keys) is { } refusal)
+            if ((KeyDirectories.Create(placed, keys) ?? HandshakeKeys.FindMissing(placed)) is { } refusal)
                 throw new SettingException(refusal);
             foreach (var names in groups)
                 cluster.children =

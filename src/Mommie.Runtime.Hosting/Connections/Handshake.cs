@@ -158,7 +158,11 @@ internal sealed class Handshake(
         var proof = await ReadAsync(Message.Proof);
         if (!notary.Recognise(challenge, sender, proof))
         {
-            throw await RefuseAsync($"there is no proof that this is {sender}");
+            throw await RefuseAsync(
+                proof.Length == 0
+                    ? HandshakeKeys.Describe(sender, identity.Me)
+                    : $"there is no proof that this is {sender}"
+            );
         }
     }
 

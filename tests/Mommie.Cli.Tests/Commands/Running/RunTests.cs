@@ -283,6 +283,31 @@ public sealed class RunOptionTests
     }
 
     [Fact]
+    public void A_connection_that_one_end_cannot_authenticate_is_refused_before_any_node_starts()
+    {
+        using var scratch = new Scratch();
+        var program = scratch.Write(
+            "Notes.mommie",
+            """
+            PROGRAM Notes
+            ROLE Writer W;
+            ROLE Store S;
+            RECORD Note { }
+            NODE Writer IN W { INPUT note(); TRANSITION Send ON note() @@{ PUBLISH [ME, S, NOONE] Note(); @@} }
+            NODE Store IN S { OUTPUT noted(); TRANSITION Keep WHEN [w W == 1, ME, NOONE] Note n @@{ EMIT noted(); @@} }
+            """
+        );
+        var deployment = scratch.Write(
+            "signed.deploy",
+            "DEPLOYMENT signed FOR Notes\n[Authentication]\n  W -> S : ED25519;\n"
+        );
+        var calls = scratch.Write("Notes.calls", "w1 note\n");
+        var run = Tool.Run("run", program, "--deployment", deployment, "--calls", calls);
+        Assert.Equal(ExitCode.Input, run.Code);
+        Assert.Contains("add an [Authentication] line for s1 -> w1", run.Output + run.Error);
+    }
+
+    [Fact]
     public void A_program_that_no_load_fits_needs_calls()
     {
         using var scratch = new Scratch();
