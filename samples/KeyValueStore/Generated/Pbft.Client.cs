@@ -68,7 +68,7 @@ public sealed class ClientCore : NodeCore, IClient
         RequestStatements =
             Hold(new StatementTable<Request>(this, 0, formats.Request) { IsWriteOnly = true });
         ReplyStatements =
-            Hold(new StatementTable<Reply>(this, 4, formats.Reply) { CanBeSaid = CanBeSaidReply });
+            Hold(new StatementTable<Reply>(this, 4, formats.Reply) { SharesOwnRecords = true, CanBeSaid = CanBeSaidReply });
         ReplyByMRes = ReplyStatements.GroupBy(whole => ReplyPartMRes.Of(whole));
         SubmitTransition = new(this, "Submit", 54);
         AcceptTransition = new(this, "Accept", 63);

@@ -171,13 +171,13 @@ public sealed class ReplicaCore : NodeCore, IReplica
         AcceptedChanges = new(this);
         PreparedChanges = new(this);
         RequestStatements =
-            Hold(new StatementTable<Request>(this, 0, formats.Request) { CanBeSaid = CanBeSaidRequest });
+            Hold(new StatementTable<Request>(this, 0, formats.Request) { SharesOwnRecords = true, CanBeSaid = CanBeSaidRequest });
         PrePrepareStatements =
-            Hold(new StatementTable<PrePrepare>(this, 1, formats.PrePrepare) { CanBeSaid = CanBeSaidPrePrepare });
+            Hold(new StatementTable<PrePrepare>(this, 1, formats.PrePrepare) { SharesOwnRecords = true, CanBeSaid = CanBeSaidPrePrepare });
         PrepareStatements =
-            Hold(new StatementTable<Prepare>(this, 2, formats.Prepare) { CanBeSaid = CanBeSaidPrepare });
+            Hold(new StatementTable<Prepare>(this, 2, formats.Prepare) { SharesOwnRecords = true, CanBeSaid = CanBeSaidPrepare });
         CommitStatements =
-            Hold(new StatementTable<Commit>(this, 3, formats.Commit) { CanBeSaid = CanBeSaidCommit });
+            Hold(new StatementTable<Commit>(this, 3, formats.Commit) { SharesOwnRecords = true, CanBeSaid = CanBeSaidCommit });
         ReplyStatements = Hold(new StatementTable<Reply>(this, 4, formats.Reply) { IsWriteOnly = true });
         CheckpointStatements =
             Hold(new StatementTable<Checkpoint>(this, 6, formats.Checkpoint) { CanBeSaid = CanBeSaidCheckpoint });

@@ -310,21 +310,21 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         FloorChanges = new(this);
         HorizonChanges = new(this);
         RequestStatements =
-            Hold(new StatementTable<Request>(this, 0, formats.Request) { CanBeSaid = CanBeSaidRequest });
+            Hold(new StatementTable<Request>(this, 0, formats.Request) { SharesOwnRecords = true, CanBeSaid = CanBeSaidRequest });
         ReplyStatements =
-            Hold(new StatementTable<Reply>(this, 1, formats.Reply) { RetiresOwn = true, CanBeSaid = CanBeSaidReply });
+            Hold(new StatementTable<Reply>(this, 1, formats.Reply) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidReply });
         ForwardStatements =
-            Hold(new StatementTable<Forward>(this, 2, formats.Forward) { RetiresOwn = true, CanBeSaid = CanBeSaidForward });
+            Hold(new StatementTable<Forward>(this, 2, formats.Forward) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidForward });
         PrepareStatements =
-            Hold(new StatementTable<Prepare>(this, 3, formats.Prepare) { RetiresOwn = true, CanBeSaid = CanBeSaidPrepare });
+            Hold(new StatementTable<Prepare>(this, 3, formats.Prepare) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidPrepare });
         CommitStatements =
-            Hold(new StatementTable<Commit>(this, 4, formats.Commit) { RetiresOwn = true, CanBeSaid = CanBeSaidCommit });
+            Hold(new StatementTable<Commit>(this, 4, formats.Commit) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidCommit });
         CheckpointStatements =
             Hold(new StatementTable<Checkpoint>(this, 5, formats.Checkpoint) { RetiresOwn = true, CanBeSaid = CanBeSaidCheckpoint });
         StableStatements =
-            Hold(new StatementTable<Stable>(this, 6, formats.Stable) { RetiresOwn = true, CanBeSaid = CanBeSaidStable });
+            Hold(new StatementTable<Stable>(this, 6, formats.Stable) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidStable });
         SuspectStatements =
-            Hold(new StatementTable<Suspect>(this, 7, formats.Suspect) { RetiresOwn = true, CanBeSaid = CanBeSaidSuspect });
+            Hold(new StatementTable<Suspect>(this, 7, formats.Suspect) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidSuspect });
         ViewChangeStatements =
             Hold(new StatementTable<ViewChange>(this, 8, formats.ViewChange) { RetiresOwn = true, CanBeSaid = CanBeSaidViewChange });
         NewViewStatements =

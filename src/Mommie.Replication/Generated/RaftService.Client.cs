@@ -66,9 +66,9 @@ internal sealed class ClientCore : NodeCore, IClient
         OpenChanges = new(this);
         SubmitCalls = Take("submit", ArgumentReader.Of(formats.Op));
         RequestStatements =
-            Hold(new StatementTable<Request>(this, 0, formats.Request) { RetiresOwn = true, CanBeSaid = CanBeSaidRequest });
+            Hold(new StatementTable<Request>(this, 0, formats.Request) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidRequest });
         ReplyStatements =
-            Hold(new StatementTable<Reply>(this, 1, formats.Reply) { CanBeSaid = CanBeSaidReply });
+            Hold(new StatementTable<Reply>(this, 1, formats.Reply) { SharesOwnRecords = true, CanBeSaid = CanBeSaidReply });
         ReplyByRecord = ReplyStatements.GroupBy(whole => whole);
         CompletedBound =
             new(this, each => checked(this.Completed), (own, now) => own > now, true, CompletedChanges);

@@ -234,27 +234,27 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         SentChanges = new(this);
         AckedChanges = new(this);
         RequestStatements =
-            Hold(new StatementTable<Request>(this, 0, formats.Request) { CanBeSaid = CanBeSaidRequest });
+            Hold(new StatementTable<Request>(this, 0, formats.Request) { SharesOwnRecords = true, CanBeSaid = CanBeSaidRequest });
         ReplyStatements =
-            Hold(new StatementTable<Reply>(this, 1, formats.Reply) { RetiresOwn = true, CanBeSaid = CanBeSaidReply });
+            Hold(new StatementTable<Reply>(this, 1, formats.Reply) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidReply });
         RequestPreVoteStatements =
-            Hold(new StatementTable<RequestPreVote>(this, 3, formats.RequestPreVote) { RetiresOwn = true, CanBeSaid = CanBeSaidRequestPreVote });
+            Hold(new StatementTable<RequestPreVote>(this, 3, formats.RequestPreVote) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidRequestPreVote });
         PreVoteStatements =
-            Hold(new StatementTable<PreVote>(this, 4, formats.PreVote) { RetiresOwn = true, CanBeSaid = CanBeSaidPreVote });
+            Hold(new StatementTable<PreVote>(this, 4, formats.PreVote) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidPreVote });
         RequestVoteStatements =
-            Hold(new StatementTable<RequestVote>(this, 5, formats.RequestVote) { RetiresOwn = true, CanBeSaid = CanBeSaidRequestVote });
+            Hold(new StatementTable<RequestVote>(this, 5, formats.RequestVote) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidRequestVote });
         VoteStatements =
-            Hold(new StatementTable<Vote>(this, 6, formats.Vote) { RetiresOwn = true, CanBeSaid = CanBeSaidVote });
+            Hold(new StatementTable<Vote>(this, 6, formats.Vote) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidVote });
         HeartbeatStatements =
-            Hold(new StatementTable<Heartbeat>(this, 7, formats.Heartbeat) { RetiresOwn = true, CanBeSaid = CanBeSaidHeartbeat });
+            Hold(new StatementTable<Heartbeat>(this, 7, formats.Heartbeat) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidHeartbeat });
         AliveStatements =
-            Hold(new StatementTable<Alive>(this, 8, formats.Alive) { RetiresOwn = true, CanBeSaid = CanBeSaidAlive });
+            Hold(new StatementTable<Alive>(this, 8, formats.Alive) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidAlive });
         AppendStatements =
-            Hold(new StatementTable<Append>(this, 9, formats.Append) { RetiresOwn = true, CanBeSaid = CanBeSaidAppend });
+            Hold(new StatementTable<Append>(this, 9, formats.Append) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidAppend });
         InstallStatements =
             Hold(new StatementTable<Install>(this, 10, formats.Install) { RetiresOwn = true, CanBeSaid = CanBeSaidInstall });
         AppendedStatements =
-            Hold(new StatementTable<Appended>(this, 11, formats.Appended) { RetiresOwn = true, CanBeSaid = CanBeSaidAppended });
+            Hold(new StatementTable<Appended>(this, 11, formats.Appended) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidAppended });
         PreVoteByRecord = PreVoteStatements.GroupBy(whole => whole);
         VoteByRecord = VoteStatements.GroupBy(whole => whole);
         PolledBound =

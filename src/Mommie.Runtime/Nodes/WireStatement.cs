@@ -53,6 +53,8 @@ public sealed class WireStatement : IEquatable<WireStatement>
     /// <summary>A hash of <see cref="Record"/> alone.</summary>
     internal int RecordHash { get; }
 
+    internal bool HasRecordOf(WireStatement other) => Record.Span.SequenceEqual(other.Record.Span);
+
     /// <inheritdoc/>
     public bool Equals(WireStatement? other) =>
         ReferenceEquals(this, other)
@@ -61,7 +63,7 @@ public sealed class WireStatement : IEquatable<WireStatement>
             && hash == other.hash
             && RecordType == other.RecordType
             && Issuer == other.Issuer
-            && Record.Span.SequenceEqual(other.Record.Span)
+            && HasRecordOf(other)
             && Verifiers.Equals(other.Verifiers)
             && Auditors == other.Auditors
         );

@@ -61,7 +61,8 @@ public readonly struct Auditors : IEquatable<Auditors>
     public bool ContainsAll(ValueSet<Principal> required) => IsAnyone || required.IsSubsetOf(Members);
 
     /// <inheritdoc/>
-    public bool Equals(Auditors other) => IsAnyone == other.IsAnyone && Members.Equals(other.Members);
+    public bool Equals(Auditors other) =>
+        IsAnyone == other.IsAnyone && (ReferenceEquals(members, other.members) || Members.Equals(other.Members));
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => obj is Auditors other && Equals(other);

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Mommie.Runtime;
 
 /// <summary>
@@ -16,17 +18,15 @@ public readonly record struct Principal(string Name)
         init => name = PrincipalName.Of(value);
     }
 
-    /// <summary>Whether this is the default value, which has no name.</summary>
-    internal bool IsNobody => name is null;
-
     /// <summary>The set of this principal alone; the same object each time.</summary>
     internal ValueSet<Principal> Singleton => name is null ? ValueSet.Of(this) : name.Singleton ??= ValueSet.Of(this);
 
     /// <summary>Whether the names are equal.</summary>
     /// <param name="other">The other principal.</param>
     /// <returns>Whether they are the same principal.</returns>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool Equals(Principal other) =>
-        name == other.name || (name is { IsInterned: false } && name.Text == other.Name);
+        name == other.name || (name is { IsInterned: false } && name.HasTextOf(other.name));
 
     /// <summary>The name.</summary>
     /// <returns><see cref="Name"/>, or <c>?</c> for the default value.</returns>

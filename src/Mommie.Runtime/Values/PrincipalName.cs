@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 
 namespace Mommie.Runtime;
 
@@ -41,6 +42,9 @@ internal sealed class PrincipalName
         text is null ? null
         : Interned.TryGetValue(text, out var known) ? known
         : Intern(text);
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    internal bool HasTextOf(PrincipalName? other) => Text == other?.Text;
 
     private static PrincipalName Intern(string text)
     {

@@ -21,11 +21,12 @@ public sealed class PagedValue : IEquatable<PagedValue>
     /// <param name="pages">Its pages. The list is copied, the pages are shared.</param>
     /// <exception cref="ArgumentOutOfRangeException">There are more than <see cref="MaxPages"/>.</exception>
     public PagedValue(IReadOnlyList<Page> pages)
+        : this(Copy(pages)) { }
+
+    private PagedValue(Page[] pages)
     {
-        ArgumentNullException.ThrowIfNull(pages);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(pages.Count, MaxPages);
-        this.pages = [.. pages];
-        foreach (var page in this.pages)
+        this.pages = pages;
+        foreach (var page in pages)
         {
             Length += page.Bytes.Length;
         }
@@ -73,6 +74,16 @@ public sealed class PagedValue : IEquatable<PagedValue>
     /// <summary>The root in hexadecimal.</summary>
     /// <returns>64 digits.</returns>
     public override string ToString() => Tree.Id.ToString();
+
+    /// <summary>A value that takes over the array.</summary>
+    internal static PagedValue Owning(Page[] pages) => new(pages);
+
+    private static Page[] Copy(IReadOnlyList<Page> pages)
+    {
+        ArgumentNullException.ThrowIfNull(pages);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(pages.Count, MaxPages);
+        return [.. pages];
+    }
 
     private bool HasPagesOf(PagedValue other)
     {

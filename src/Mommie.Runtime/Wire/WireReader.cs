@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using System.Text.Unicode;
 using Mommie.Runtime.Wire.Chunks;
+using Mommie.Runtime.Wire.Kinds;
 
 namespace Mommie.Runtime.Wire;
 
@@ -189,14 +190,19 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, PrincipalTable principals
             return false;
         }
 
-        var pages = new List<Page>();
-        while (pages.Count < count && TryReadBlock(out var page) && page.Length <= Page.MaxLength)
+        var pages = new Collected<Page>(count);
+        for (var i = 0; i < count; i++)
         {
+            if (!TryReadBlock(out var page) || page.Length > Page.MaxLength)
+            {
+                return false;
+            }
+
             pages.Add(new(page.ToArray()));
         }
 
-        value = pages.Count == count ? new(pages) : null;
-        return value is not null;
+        value = PagedValue.Owning(pages.ToArray());
+        return true;
     }
 
     /// <summary>Goes into a record that may contain itself.</summary>

@@ -26,7 +26,26 @@ public sealed class ReleasedFiringOrderTests : IDisposable
     public void A_replay_has_the_effects_of_the_release(int seed, string hash)
     {
         TestTier.Sample(seed, 0);
-        var nodes = StartNodes();
+        Assert.Equal(hash, HashOfEffects(seed, format: 1));
+    }
+
+    // These hashes come from the first matcher that wrote format 3.
+    [Theory]
+    [InlineData(0, 3, "BBEC9614D2963C76")]
+    [InlineData(1, 2, "C5BD967634BFBFEE")]
+    [InlineData(1, 3, "6656931C0B652E4D")]
+    [InlineData(2, 3, "218B567F397BB25F")]
+    public void Later_formats_keep_their_firing_order(int seed, int format, string hash)
+    {
+        TestTier.Sample(seed, 0);
+        Assert.Equal(hash, HashOfEffects(seed, format));
+    }
+
+    public void Dispose() => effects.Dispose();
+
+    private string HashOfEffects(int seed, int format)
+    {
+        var nodes = StartNodes(format);
         var random = new Random(seed);
         var now = TimeSpan.Zero;
         for (var step = 0; step < Steps; step++)
@@ -52,10 +71,8 @@ public sealed class ReleasedFiringOrderTests : IDisposable
                 while (node.Run()) { }
         }
 
-        Assert.Equal(hash, Convert.ToHexString(effects.GetHashAndReset())[..16]);
+        return Convert.ToHexString(effects.GetHashAndReset())[..16];
     }
-
-    public void Dispose() => effects.Dispose();
 
     private static void AdvanceReplicas(IEnumerable<INodeCore> nodes, TimeSpan now)
     {
@@ -66,7 +83,7 @@ public sealed class ReleasedFiringOrderTests : IDisposable
         }
     }
 
-    private Dictionary<Principal, INodeCore> StartNodes()
+    private Dictionary<Principal, INodeCore> StartNodes(int format)
     {
         var program = Generated.Of(
             File.ReadAllText(Repository.PathOf("specs", "Pbft", "Pbft.mommie")),
@@ -84,7 +101,7 @@ public sealed class ReleasedFiringOrderTests : IDisposable
             {
                 var core = (NodeCore)program.Program.Create(program.Setting, me, null, new Host(this, me));
                 core.Revise(timeouts, program.Setting.BudgetPerIssuer);
-                core.ReplaysFormat1 = true;
+                (core.ReplaysFormat1, core.ReplaysFormat2) = (format == 1, format == 2);
                 core.Start(TimeSpan.Zero);
                 while (core.Run()) { }
                 return core;

@@ -73,10 +73,9 @@ public abstract partial class NodeCore
 
     internal void HasChanged(Waiting waiting) => changes.Add(waiting);
 
-    // A match may wait at several places: the ticket tells whether it was woken at another one since.
     internal void Wake(Place place)
     {
-        if (place.Match.Ticket == place.Ticket)
+        if (place.IsCurrent)
         {
             Consider(place.Match);
         }

@@ -176,13 +176,11 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     object? IInternedRecords.FindAtStart(int recordType, ReadOnlySpan<byte> bytes, out int length)
     {
         length = 0;
-        return TableOf(recordType)?.FindAtStart(bytes, out length);
+        return TableOf(recordType)?.Interned?.FindAtStart(bytes, out length);
     }
 
     ReadOnlySpan<byte> IInternedRecords.EncodingOf(int recordType, object record) =>
-        TableOf(recordType) is { Count: > 0 } table && table.FindSource(record) is { } source
-            ? source.Record.Span
-            : default;
+        TableOf(recordType)?.Interned?.FindSource(record) is { } source ? source.Record.Span : default;
 
     internal bool Satisfies<TRecord>(Func<Said<TRecord>, bool> condition, Held<TRecord> held)
         where TRecord : class, IRecord => Satisfies(condition, held.Said);

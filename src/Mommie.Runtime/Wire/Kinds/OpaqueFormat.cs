@@ -16,6 +16,9 @@ internal sealed class OpaqueFormat<T>(
     // One value comes in a record of each phase of a protocol: it is read once, and held once. Any thread may replace an entry.
     private readonly Tuple<byte[], T>?[] recent = new Tuple<byte[], T>?[RecentValues];
 
+    // Their hashes, which spare a cache miss on an old entry. A stale one only costs a decoding.
+    private readonly int[] hashes = new int[RecentValues];
+
     // Stored values that this version of the application would write differently. Their identity is their original bytes.
     private ConditionalWeakTable<T, byte[]>? originals;
 
@@ -31,10 +34,12 @@ internal sealed class OpaqueFormat<T>(
             return false;
         }
 
-        var hash = default(HashCode);
-        hash.AddBytes(bytes[..Math.Min(bytes.Length, LongestRecent)]);
-        ref var place = ref recent[hash.ToHashCode() & (RecentValues - 1)];
-        if (Volatile.Read(ref place) is { } known && bytes.SequenceEqual(known.Item1))
+        var code = default(HashCode);
+        code.AddBytes(bytes[..Math.Min(bytes.Length, LongestRecent)]);
+        var hash = code.ToHashCode();
+        var slot = hash & (RecentValues - 1);
+        ref var place = ref recent[slot];
+        if (hashes[slot] == hash && Volatile.Read(ref place) is { } known && bytes.SequenceEqual(known.Item1))
         {
             value = known.Item2;
             return true;
@@ -48,6 +53,7 @@ internal sealed class OpaqueFormat<T>(
             if (value is not null && write(value).Span.SequenceEqual(bytes))
             {
                 Volatile.Write(ref place, bytes.Length <= LongestRecent ? new(bytes.ToArray(), value) : null);
+                hashes[slot] = hash;
                 return true;
             }
 

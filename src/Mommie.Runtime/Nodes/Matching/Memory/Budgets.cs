@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace Mommie.Runtime.Nodes.Matching;
 
 /// <summary>
@@ -12,27 +10,44 @@ internal sealed class Budgets(long limit)
     // What a statement takes besides its record: the tables, and the matches that wait with it.
     private const int Overhead = 512;
 
-    private readonly Dictionary<Principal, long> charges = [];
+    private readonly Dictionary<Principal, Quota> quotas = [];
 
     internal long Limit { get; set; } = limit;
 
-    internal IReadOnlyDictionary<Principal, long> Charges => charges;
+    internal IEnumerable<KeyValuePair<Principal, long>> Charges =>
+        quotas.Values.Select(quota => KeyValuePair.Create(quota.Payer, quota.Used));
 
     /// <summary>Whether somebody has used over a quarter of the quota since <see cref="Reassess"/>.</summary>
     internal bool IsUnderPressure { get; private set; }
 
-    internal static long Cost(WireStatement statement) => statement.Record.Length + Overhead;
+    internal static long Cost(WireStatement statement) => Cost(statement.Record.Length);
 
-    internal bool HasRoom(Principal payer, WireStatement statement) =>
-        charges.GetValueOrDefault(payer) + Cost(statement) <= Limit;
+    internal static long Cost(int recordLength) => (long)recordLength + Overhead;
+
+    internal Quota Of(Principal payer) => quotas.TryGetValue(payer, out var quota) ? quota : quotas[payer] = new(payer);
+
+    internal bool HasRoom(Quota quota, WireStatement statement) => quota.Used + Cost(statement) <= Limit;
 
     /// <summary>Adds to a principal's usage; a negative amount is a refund.</summary>
-    internal void Charge(Principal payer, long bytes) =>
-        IsUnderPressure |= IsHigh(CollectionsMarshal.GetValueRefOrAddDefault(charges, payer, out _) += bytes);
+    internal void Charge(Quota quota, long bytes) => IsUnderPressure |= IsHigh(quota.Used += bytes);
 
-    internal void Reassess() => IsUnderPressure = charges.Values.Any(IsHigh);
+    internal void Reassess() => IsUnderPressure = quotas.Values.Any(quota => IsHigh(quota.Used));
 
-    internal void Clear() => charges.Clear();
+    internal void Clear()
+    {
+        foreach (var quota in quotas.Values)
+        {
+            quota.Used = 0;
+        }
+    }
 
     private bool IsHigh(long usage) => usage > Limit / 4;
+}
+
+/// <summary>How many bytes are charged to one principal.</summary>
+internal sealed class Quota(Principal payer)
+{
+    internal Principal Payer => payer;
+
+    internal long Used { get; set; }
 }

@@ -145,7 +145,7 @@ internal sealed class JoinQuotas(Budgets budgets)
         account.Joins += joins;
         if (account.Payers.Count == 1)
         {
-            budgets.Charge(account.Payers.Members[0], joins * JoinBytes);
+            budgets.Charge(budgets.Of(account.Payers.MemberAt(0)), joins * JoinBytes);
         }
     }
 

@@ -38,7 +38,7 @@ public sealed class Group<TRecord, TPart> : MatchElement
         {
             foreach (var issued in Issuers)
             {
-                if (issued.First.Payer is null)
+                if (issued.First.Envelope.Quota is null)
                 {
                     return 0;
                 }
@@ -47,6 +47,8 @@ public sealed class Group<TRecord, TPart> : MatchElement
             return count;
         }
     }
+
+    internal bool IsEmpty => count == 0;
 
     private ReadOnlySpan<Issued> Issuers => new(issuers, 0, count);
 
@@ -95,10 +97,10 @@ public sealed class Group<TRecord, TPart> : MatchElement
 
         foreach (var (first, others) in Issuers)
         {
-            var fits = Fits(first.Wire, mustVerify, auditors);
+            var fits = Fits(first.Envelope, mustVerify, auditors);
             for (var i = 0; !fits && i < others.Count; i++)
             {
-                fits = Fits(others[i].Wire, mustVerify, auditors);
+                fits = Fits(others[i].Envelope, mustVerify, auditors);
             }
 
             if (fits && members.Contains(first.Issuer) && --needed == 0)
@@ -152,7 +154,7 @@ public sealed class Group<TRecord, TPart> : MatchElement
         }
     }
 
-    internal override Principal PayerAt(int index) => issuers[index].First.Payer!.Value;
+    internal override Principal PayerAt(int index) => issuers[index].First.Envelope.Quota!.Payer;
 
     // Whether its issuer is new to the group.
     internal bool Add(Held<TRecord> statement)
@@ -204,8 +206,8 @@ public sealed class Group<TRecord, TPart> : MatchElement
     }
 
     // A statement in a group is visible to the node.
-    private bool Fits(WireStatement statement, bool mustVerify, ValueSet<Principal> auditors) =>
-        (!mustVerify || statement.Verifiers.Contains(core.Me)) && statement.Auditors.ContainsAll(auditors);
+    private static bool Fits(Envelope envelope, bool mustVerify, ValueSet<Principal> auditors) =>
+        (!mustVerify || envelope.IsForMe) && envelope.Auditors.ContainsAll(auditors);
 
     private bool Any(Bucket<Held<TRecord>> statements, Func<Said<TRecord>, bool> condition)
     {
@@ -222,13 +224,14 @@ public sealed class Group<TRecord, TPart> : MatchElement
 
     private int IndexOf(Principal issuer)
     {
-        var at = count - 1;
-        while (at >= 0 && issuers[at].First.Issuer != issuer)
+        // Statements are mostly retired in the order in which they came.
+        var at = 0;
+        while (at < count && issuers[at].First.Issuer != issuer)
         {
-            at--;
+            at++;
         }
 
-        return at;
+        return at < count ? at : -1;
     }
 
     private struct Issued

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace Mommie.Runtime.Nodes.Matching;
@@ -13,14 +14,18 @@ public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>
 {
     private readonly NodeCore core;
     private readonly Func<TRecord, TPart> part;
+
+    // The first grouping of a table keeps each statement's group in the statement, and so rarely hashes a part.
+    private readonly bool isFirst;
     private readonly Dictionary<TPart, Group<TRecord, TPart>> groups = [];
     private readonly ArrivalOrder<Group<TRecord, TPart>> ordered = new();
     private IIndex<Group<TRecord, TPart>>[] indices = [];
 
-    internal GroupTable(NodeCore core, Func<TRecord, TPart> part)
+    internal GroupTable(NodeCore core, Func<TRecord, TPart> part, bool isFirst)
     {
         this.core = core;
         this.part = part;
+        this.isFirst = isFirst;
     }
 
     /// <summary>Called when the first statement of a group has come.</summary>
@@ -43,38 +48,39 @@ public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>
 
     void IIndex<Held<TRecord>>.Add(Held<TRecord> statement)
     {
-        var key = part(statement.Record);
-        ref var entry = ref CollectionsMarshal.GetValueRefOrAddDefault(groups, key, out _);
-        if (entry is { } known)
+        var group = KnownGroup(statement) ?? FindOrMake(part(statement.Record));
+        if (isFirst)
         {
-            var isNewIssuer = known.Add(statement);
-            if (isNewIssuer && known.HasCutJoins)
+            statement.Group = group;
+        }
+
+        var isNew = group.IsEmpty;
+        var isNewIssuer = group.Add(statement);
+        if (isNew)
+        {
+            ordered.Add(group);
+            foreach (var index in indices)
             {
-                // The new issuer may have room for the joins that the others could not pay for.
-                known.HasCutJoins = false;
-                Opened?.Invoke(known);
+                index.Add(group);
             }
-
-            return;
         }
 
-        var group = entry = new(core, key);
-        ordered.Add(group);
-        group.Add(statement);
-        foreach (var index in indices)
+        // A new issuer may have room for the joins that the others could not pay for.
+        if (isNew || (isNewIssuer && group.HasCutJoins))
         {
-            index.Add(group);
+            group.HasCutJoins = false;
+            Opened?.Invoke(group);
         }
-
-        Opened?.Invoke(group);
     }
 
     void IIndex<Held<TRecord>>.Remove(Held<TRecord> statement)
     {
-        var key = part(statement.Record);
-        if (groups.TryGetValue(key, out var group) && group.Remove(statement))
+        if (
+            (KnownGroup(statement) ?? groups.GetValueOrDefault(part(statement.Record))) is { } group
+            && group.Remove(statement)
+        )
         {
-            groups.Remove(key);
+            groups.Remove(group.Part);
             ordered.Remove(group);
             core.JoinQuotas.Refund(group);
             foreach (var index in indices)
@@ -90,4 +96,10 @@ public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>
         ordered.Clear();
         Array.ForEach(indices, index => index.Clear());
     }
+
+    private Group<TRecord, TPart>? KnownGroup(Held<TRecord> statement) =>
+        isFirst ? Unsafe.As<Group<TRecord, TPart>>(statement.Group) : null;
+
+    private Group<TRecord, TPart> FindOrMake(TPart key) =>
+        CollectionsMarshal.GetValueRefOrAddDefault(groups, key, out _) ??= new(core, key);
 }

@@ -1,6 +1,8 @@
 using System.ComponentModel;
 using Mommie.Runtime.Nodes.Snapshots;
 using Mommie.Runtime.Wire;
+using Mommie.Runtime.Wire.Chunks;
+using Mommie.Runtime.Wire.Kinds;
 
 namespace Mommie.Runtime.Nodes.Matching;
 
@@ -18,6 +20,9 @@ public abstract class StatementTable
     public Waits Changes { get; }
 
     internal Type RecordType { get; }
+
+    /// <summary>Null unless the records recur inside others.</summary>
+    internal InternedRecords? Interned { get; private protected init; }
 
     internal abstract int Count { get; }
 
@@ -51,10 +56,6 @@ public abstract class StatementTable
 
     internal abstract WireStatement? Find(Statement statement);
 
-    internal abstract object? FindAtStart(ReadOnlySpan<byte> bytes, out int length);
-
-    internal abstract WireStatement? FindSource(object record);
-
     internal abstract ReadOnlyMemory<byte> Field(ReadOnlyMemory<byte> record, int field);
 }
 
@@ -64,7 +65,10 @@ public abstract class StatementTable
 public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     where TRecord : class, IRecord
 {
-    private readonly Dictionary<StatementKey, Held<TRecord>> statements = [];
+    // A longer record is not kept in memory after its statement has gone.
+    private const int LongestRemembered = 1024;
+
+    private readonly StatementSet<TRecord> statements = new();
     private readonly ArrivalOrder<Held<TRecord>> ordered = new();
 
     // The node's own publications of which it is neither verifier nor auditor. Only RETIRE sees them.
@@ -75,10 +79,14 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     private readonly NodeCore core;
     private readonly int number;
     private readonly Format<TRecord> format;
-    private readonly DecodedRecords<TRecord> decoded;
+    private readonly Envelopes envelopes;
     private IIndex<Held<TRecord>>[] followers = [];
     private Func<Said<TRecord>, bool>? isDead;
     private bool keepsOwn;
+    private bool isGrouped;
+
+    // The rest of a quorum often arrives just after its first statements were retired.
+    private (WireStatement Statement, TRecord Record)? lastDecoded;
 
     /// <summary>Makes an empty table.</summary>
     /// <param name="core">The node.</param>
@@ -90,7 +98,8 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         this.core = core;
         this.number = number;
         this.format = format;
-        decoded = new(format, core);
+        envelopes = new(core);
+        Interned = format is InternedFormat<TRecord> ? new(core.Principals.Count) : null;
         retireIndices = new(core, Unretired);
         core.Chunks?.Register(number, format, core.Principals);
     }
@@ -107,17 +116,26 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     /// <summary>Whether a RETIRE may match the node's own publications of which it is neither verifier nor auditor.</summary>
     public bool RetiresOwn { get; init; }
 
-    /// <summary>Whether some PUBLISH of the program can have said it to the node: nothing else is taken in.</summary>
+    /// <summary>
+    /// Whether the records contain no SET or MAP, whose order depends on how they were built. A record that the node has computed
+    /// then also stands for the same bytes from others.
+    /// </summary>
+    public bool SharesOwnRecords { get; init; }
+
+    /// <summary>
+    /// Whether some PUBLISH of the program can have said it to the node: nothing else is taken in. It does not read the record.
+    /// </summary>
     public Func<Said<TRecord>, bool>? CanBeSaid { get; init; }
 
     /// <summary>Every statement held, in arrival order; in the order of its hash table for the replay of an old log.</summary>
-    public IReadOnlyCollection<Held<TRecord>> All => core.ReplaysFormat2 ? statements.Values : ordered;
+    public IReadOnlyCollection<Held<TRecord>> All =>
+        (core.ReplaysFormat2 ? statements.InDictionaryOrder : null) ?? ordered;
 
     int ICollectable.Count => statements.Count;
 
     internal override int Count => statements.Count + invisible.Count;
 
-    internal override IEnumerable<IHeldStatement> Entries => statements.Values.Concat(invisible.Values);
+    internal override IEnumerable<IHeldStatement> Entries => ordered.Concat(invisible.Values);
 
     internal override IEnumerable<Statement> Statements => All.Select(StatementOf);
 
@@ -159,7 +177,8 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     public GroupTable<TRecord, TPart> GroupBy<TPart>(Func<TRecord, TPart> part)
         where TPart : notnull
     {
-        var groups = new GroupTable<TRecord, TPart>(core, part);
+        var groups = new GroupTable<TRecord, TPart>(core, part, isFirst: !isGrouped);
+        isGrouped = true;
         Follow(groups);
         return groups;
     }
@@ -324,12 +343,13 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
 
     internal override Intake Take(WireStatement statement, bool cited, Principal payer)
     {
-        if (statements.TryGetValue(statement, out var held))
+        var entry = statements.EntryOf(statement);
+        if (statements.Find(statement, entry) is { } known)
         {
-            if (cited && held.IsRetired)
+            if (cited && known.IsRetired)
             {
-                core.Witness?.Held(core.Me, StatementOf(held));
-                Revive(held);
+                core.Witness?.Held(core.Me, StatementOf(known));
+                Revive(known);
                 return Intake.Held;
             }
 
@@ -341,17 +361,14 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
             return Intake.NotNeeded;
         }
 
-        if (!decoded.TryRead(statement, isStored: false, out var record))
+        var shared = SharedRecord(statement, entry);
+        if ((shared ?? Decode(statement, isStored: false)) is not { } record)
         {
             return Intake.Malformed;
         }
 
-        held = new(statement, record, payer);
-        if (
-            !held.Said.IsVisibleTo(core.Me)
-            || (CanBeSaid is not null && !core.Satisfies(CanBeSaid, held))
-            || (!cited && filters.Count > 0 && IsFiltered(held))
-        )
+        var held = new Held<TRecord>(statement, record, envelopes.Of(statement, payer));
+        if (!IsAddressedProperly(held) || (!cited && filters.Count > 0 && IsFiltered(held)))
         {
             return Intake.NotNeeded;
         }
@@ -363,14 +380,19 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
             return held.Issuer == core.Me ? Intake.Known : Intake.NotNeeded;
         }
 
-        if (!core.Budgets.HasRoom(payer, statement))
+        if (!core.Budgets.HasRoom(held.Envelope.Quota!, statement))
         {
             return Intake.OverBudget;
         }
 
         core.Witness?.Held(core.Me, StatementOf(held));
-        decoded.Remember(statement, record, statements.Count);
-        Add(held, wakes: !isDeadOnArrival);
+        if (shared is null && IsSmall(statement))
+        {
+            lastDecoded = (statement, record);
+            Interned?.Remember(statement, record, statements.Count);
+        }
+
+        Add(held, entry, wakes: !isDeadOnArrival);
         return Intake.Held;
     }
 
@@ -379,12 +401,18 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
 
     internal override void TakeOwn(WireStatement statement, IRecord record)
     {
+        if (Interned is not null && IsSmall(statement))
+        {
+            Interned.Remember(statement, record, statements.Count);
+        }
+
         if (IsWriteOnly)
         {
             return;
         }
 
-        if (statements.TryGetValue(statement, out var known))
+        var entry = statements.EntryOf(statement);
+        if (statements.Find(statement, entry) is { } known)
         {
             if (known.IsRetired && !core.ReplaysFormat2)
             {
@@ -394,24 +422,24 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
             return;
         }
 
-        var held = new Held<TRecord>(statement, (TRecord)record, payer: null) { IsComputed = true };
-        if (!held.Said.IsVisibleTo(core.Me))
+        var held = new Held<TRecord>(statement, (TRecord)record, envelopes.Of(statement, null)) { IsComputed = true };
+        if (!held.Envelope.IsVisible)
         {
             AddInvisible(held);
             return;
         }
 
-        if (!statement.Verifiers.Contains(core.Me))
+        if (!held.Envelope.IsForMe)
         {
             core.Witness?.Held(core.Me, StatementOf(held));
         }
 
-        Add(held, wakes: !IsDead(held));
+        Add(held, entry, wakes: !IsDead(held));
     }
 
     internal override IHeldStatement? Load(WireStatement statement, Principal? payer, bool isRetired) =>
-        decoded.TryRead(statement, isStored: true, out var record)
-            ? new Held<TRecord>(statement, record, payer) { IsRetired = isRetired }
+        Decode(statement, isStored: true) is { } record
+            ? new Held<TRecord>(statement, record, envelopes.Of(statement, payer)) { IsRetired = isRetired }
             : null;
 
     internal override void Normalise(IHeldStatement statement, Normaliser normaliser)
@@ -435,9 +463,9 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     {
         var held = (Held<TRecord>)statement;
         held.ChargedJoins = default;
-        if (held.Said.IsVisibleTo(core.Me))
+        if (held.Envelope.IsVisible)
         {
-            Add(held, wakes: true);
+            Add(held, statements.EntryOf(held.Wire), wakes: true);
         }
         else
         {
@@ -448,18 +476,51 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     internal override WireStatement? Find(Statement statement)
     {
         var wire = Make(new Publication(statement.Verifiers, statement.Auditors, statement.Record), statement.Issuer);
-        return statements.ContainsKey(wire) ? wire : null;
+        return statements.Find(wire, statements.EntryOf(wire)) is null ? null : wire;
     }
-
-    internal override object? FindAtStart(ReadOnlySpan<byte> bytes, out int length) =>
-        decoded.FindAtStart(bytes, out length);
-
-    internal override WireStatement? FindSource(object record) => decoded.FindSource(record);
 
     internal override void Remove(MatchElement statement) => Remove((Held<TRecord>)statement);
 
     private static Statement StatementOf(Held<TRecord> held) =>
-        new(held.Issuer, held.Said.Verifiers, held.Said.Auditors, held.Record);
+        new(held.Issuer, held.Wire.Verifiers, held.Wire.Auditors, held.Record);
+
+    private static bool IsSmall(WireStatement statement) =>
+        statement.Record.Length <= LongestRemembered && !ChunkStore.MayContainRoot(statement.Record.Span);
+
+    // The issuers of a quorum send the same bytes: those are decoded once, and held as one record.
+    private TRecord? SharedRecord(WireStatement statement, int entry)
+    {
+        for (var held = statements.FirstOf(entry); held is not null; held = held.Sibling)
+        {
+            if (SharesOwnRecords || !held.IsComputed)
+            {
+                return held.Record;
+            }
+        }
+
+        return
+            lastDecoded is var (last, record) && last.RecordHash == statement.RecordHash && last.HasRecordOf(statement)
+            ? record
+            : null;
+    }
+
+    // Null if the bytes are malformed. `isStored`: they come from the node's own snapshot.
+    private TRecord? Decode(WireStatement statement, bool isStored)
+    {
+        var reader = new WireReader(statement.Record.Span, core.Principals) { IsStored = isStored, Interned = core };
+        return format.TryRead(ref reader, out var record) && reader.Rest.IsEmpty ? record : null;
+    }
+
+    private bool IsAddressedProperly(Held<TRecord> held)
+    {
+        var envelope = held.Envelope;
+        if (envelope.IsVisible && !envelope.CanBeSaid)
+        {
+            envelope.CanBeSaid = CanBeSaid is null || core.Satisfies(CanBeSaid, held);
+        }
+
+        return envelope.CanBeSaid;
+    }
 
     private WireStatement Make(Publication publication, Principal issuer) =>
         new(
@@ -492,13 +553,14 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
     }
 
     // A dead statement wakes no match, so that the firing order does not depend on whether it is still held.
-    private void Add(Held<TRecord> held, bool wakes)
+    private void Add(Held<TRecord> held, int entry, bool wakes)
     {
         core.Collector.NoteHeld(held.Wire);
-        statements.Add(held.Wire, held);
+        held.Group = statements.FirstOf(entry)?.Group;
+        statements.Add(held, entry, mayChain: !core.ReplaysFormat2);
         ordered.Add(held);
         held.Arrival = core.NextArrival();
-        Charge(held, Budgets.Cost(held.Wire));
+        Charge(held, Budgets.Cost(held.Length));
         if (!held.IsRetired)
         {
             retireIndices.Add(held);
@@ -540,9 +602,9 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
 
     private void Charge(Held<TRecord> held, long bytes)
     {
-        if (held.Payer is { } payer)
+        if (held.Envelope.Quota is { } quota)
         {
-            core.Budgets.Charge(payer, bytes);
+            core.Budgets.Charge(quota, bytes);
         }
     }
 
@@ -588,7 +650,11 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
         statement.IsRetired = true;
         retireIndices.Remove(statement);
         core.JoinQuotas.Refund(statement);
-        if (!(invisible.Count > 0 && invisible.Remove(statement.Wire)) && !KeepsRetired)
+        if (!statement.Envelope.IsVisible)
+        {
+            invisible.Remove(statement.Wire);
+        }
+        else if (!KeepsRetired)
         {
             Evict(statement);
         }
@@ -596,12 +662,11 @@ public sealed class StatementTable<TRecord> : StatementTable, ICollectable
 
     private void Evict(Held<TRecord> statement)
     {
-        if (statements.Remove(statement.Wire))
+        if (statements.Remove(statement))
         {
             ordered.Remove(statement);
-            decoded.Forget(statement.Wire);
-            core.WaitLists.NoteRetired(statement.Wire);
-            Charge(statement, -Budgets.Cost(statement.Wire));
+            core.WaitLists.NoteRetired(statement.Length, statement.MayContainRoot);
+            Charge(statement, -Budgets.Cost(statement.Length));
             foreach (var follower in followers)
             {
                 follower.Remove(statement);

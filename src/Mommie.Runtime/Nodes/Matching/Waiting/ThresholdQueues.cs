@@ -7,6 +7,19 @@ internal readonly record struct Priority(long Rank, long Order) : IComparable<Pr
         Rank != other.Rank ? Rank.CompareTo(other.Rank) : Order.CompareTo(other.Order);
 }
 
+/// <summary>The matches that wait at one key. Mostly there is one, which takes no heap.</summary>
+internal struct ThresholdQueue
+{
+    /// <summary>Unless it has no match, it precedes everything in <see cref="Rest"/>.</summary>
+    internal Place First;
+    internal Priority FirstPriority;
+    internal PriorityQueue<Place, Priority>? Rest;
+
+    internal readonly bool HasFirst => First.Match is not null;
+
+    internal readonly bool IsEmpty => !HasFirst && Rest is not { Count: > 0 };
+}
+
 /// <summary>The part of <see cref="Thresholds{TKey}"/> that does not depend on the key, and so is compiled only once.</summary>
 /// <param name="core">The node.</param>
 /// <param name="holds">The condition, on a match's number and the bound.</param>
@@ -14,67 +27,70 @@ internal readonly record struct Priority(long Rank, long Order) : IComparable<Pr
 internal sealed class ThresholdQueues(NodeCore core, Func<long, long, bool> holds, bool isLargestFirst)
 {
     internal const int MinSweep = 16;
-    private const int MaxSpares = 1024;
-    private const int MaxSpareCapacity = 64;
 
-    private readonly Stack<PriorityQueue<Place, Priority>> spares = [];
     private readonly List<(Place Place, Priority Priority)> scratch = [];
     private readonly List<(Place Place, Priority Priority)> woken = [];
     private long added;
 
-    // In old logs a queue's capacity decides when it is swept, so a replay reuses none.
-    internal PriorityQueue<Place, Priority> Rent() =>
-        !core.ReplaysFormat2 && spares.TryPop(out var spare) ? spare : new();
-
-    internal void Return(PriorityQueue<Place, Priority> empty)
+    internal void Add(ref ThresholdQueue queue, Match match, long number)
     {
-        if (spares.Count < MaxSpares && empty.EnsureCapacity(0) <= MaxSpareCapacity)
-        {
-            spares.Push(empty);
-        }
-    }
-
-    internal void Add(PriorityQueue<Place, Priority> queue, Match match, long number)
-    {
-        // In old logs the heap's history orders equal numbers, so a replay sweeps when the original run did.
         var isOld = core.ReplaysFormat2;
-        if (isOld && queue.Count >= MinSweep && queue.Count == queue.EnsureCapacity(0))
+        var priority = new Priority(isLargestFirst ? ~number : number, isOld ? 0 : ++added);
+        if (queue.HasFirst && (isOld || !queue.First.IsCurrent || priority.CompareTo(queue.FirstPriority) < 0))
         {
-            Sweep(queue);
+            if (queue.First.IsCurrent)
+            {
+                (queue.Rest ??= new()).Enqueue(queue.First, queue.FirstPriority);
+            }
+
+            queue.First = default;
         }
 
-        queue.Enqueue(new(match, match.Enlist()), new(isLargestFirst ? ~number : number, isOld ? 0 : ++added));
+        if (!isOld && !queue.HasFirst && Precedes(priority, queue.Rest))
+        {
+            (queue.First, queue.FirstPriority) = (new(match, match.Enlist()), priority);
+            return;
+        }
+
+        // In old logs the heap's history orders equal numbers, so a replay sweeps when the original run did.
+        var rest = queue.Rest ??= new();
+        if (isOld && rest.Count >= MinSweep && rest.Count == rest.EnsureCapacity(0))
+        {
+            Sweep(rest);
+        }
+
+        rest.Enqueue(new(match, match.Enlist()), priority);
     }
 
-    internal void Sweep(PriorityQueue<Place, Priority> queue)
+    /// <summary>Drops the stale places.</summary>
+    /// <returns>How many are left.</returns>
+    internal int Sweep(ref ThresholdQueue queue)
     {
-        foreach (var (place, priority) in queue.UnorderedItems)
+        if (queue.HasFirst && core.IsStale(queue.First.Match, queue.First.Ticket))
         {
-            if (!core.IsStale(place.Match, place.Ticket))
-            {
-                scratch.Add((place, priority));
-            }
+            queue.First = default;
         }
 
-        if (scratch.Count < queue.Count || core.ReplaysFormat2)
-        {
-            queue.Clear();
-            queue.EnsureCapacity(2 * scratch.Count);
-            queue.EnqueueRange(scratch);
-        }
-
-        scratch.Clear();
+        return (queue.HasFirst ? 1 : 0) + (queue.Rest is { } rest ? Sweep(rest) : 0);
     }
 
     /// <summary>Takes out the matches whose condition holds of a bound; all of them if the bound has no value.</summary>
-    internal void TakeDue(PriorityQueue<Place, Priority> queue, long? bound)
+    internal void TakeDue(ref ThresholdQueue queue, long? bound)
     {
-        while (
-            queue.TryPeek(out var next, out var priority)
-            && (bound is not { } now || holds(isLargestFirst ? ~priority.Rank : priority.Rank, now))
-        )
+        if (queue.HasFirst)
         {
-            queue.Dequeue();
+            if (!IsDue(queue.FirstPriority, bound))
+            {
+                return;
+            }
+
+            woken.Add((queue.First, queue.FirstPriority));
+            queue.First = default;
+        }
+
+        while (queue.Rest is { } rest && rest.TryPeek(out var next, out var priority) && IsDue(priority, bound))
+        {
+            rest.Dequeue();
             woken.Add((next, priority));
         }
     }
@@ -94,5 +110,32 @@ internal sealed class ThresholdQueues(NodeCore core, Func<long, long, bool> hold
         }
 
         woken.Clear();
+    }
+
+    private static bool Precedes(Priority priority, PriorityQueue<Place, Priority>? heap) =>
+        heap is null || !heap.TryPeek(out _, out var next) || priority.CompareTo(next) < 0;
+
+    private bool IsDue(Priority priority, long? bound) =>
+        bound is not { } now || holds(isLargestFirst ? ~priority.Rank : priority.Rank, now);
+
+    private int Sweep(PriorityQueue<Place, Priority> heap)
+    {
+        foreach (var (place, priority) in heap.UnorderedItems)
+        {
+            if (!core.IsStale(place.Match, place.Ticket))
+            {
+                scratch.Add((place, priority));
+            }
+        }
+
+        if (scratch.Count < heap.Count || core.ReplaysFormat2)
+        {
+            heap.Clear();
+            heap.EnsureCapacity(2 * scratch.Count);
+            heap.EnqueueRange(scratch);
+        }
+
+        scratch.Clear();
+        return heap.Count;
     }
 }

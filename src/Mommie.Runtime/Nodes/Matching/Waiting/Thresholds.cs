@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace Mommie.Runtime.Nodes.Matching;
@@ -12,7 +13,7 @@ namespace Mommie.Runtime.Nodes.Matching;
 public sealed class Thresholds<TKey> : Waiting
     where TKey : notnull
 {
-    private readonly Dictionary<TKey, PriorityQueue<Place, Priority>> waiting = [];
+    private readonly Dictionary<TKey, ThresholdQueue> waiting = [];
     private readonly ThresholdQueues queues;
     private readonly Func<TKey, long> bound;
     private readonly Func<ValueMap<TKey, long>>? bounds;
@@ -87,8 +88,7 @@ public sealed class Thresholds<TKey> : Waiting
             Sweep();
         }
 
-        ref var queue = ref CollectionsMarshal.GetValueRefOrAddDefault(waiting, key, out _);
-        queues.Add(queue ??= queues.Rent(), match, number);
+        queues.Add(ref CollectionsMarshal.GetValueRefOrAddDefault(waiting, key, out _), match, number);
     }
 
     internal override void Clear()
@@ -102,14 +102,13 @@ public sealed class Thresholds<TKey> : Waiting
     internal override int Sweep()
     {
         var left = 0;
-        foreach (var (key, queue) in waiting)
+        foreach (var key in waiting.Keys)
         {
-            queues.Sweep(queue);
-            left += queue.Count;
-            if (queue.Count == 0)
+            ref var queue = ref CollectionsMarshal.GetValueRefOrNullRef(waiting, key);
+            left += queues.Sweep(ref queue);
+            if (queue.IsEmpty)
             {
                 waiting.Remove(key);
-                queues.Return(queue);
             }
         }
 
@@ -131,18 +130,14 @@ public sealed class Thresholds<TKey> : Waiting
         {
             foreach (var position in changed)
             {
-                var key = seen.KeyAt(position);
-                if (waiting.TryGetValue(key, out var queue))
-                {
-                    TakeDue(key, queue);
-                }
+                TakeDue(seen.KeyAt(position));
             }
         }
         else
         {
-            foreach (var (key, queue) in waiting)
+            foreach (var key in waiting.Keys)
             {
-                TakeDue(key, queue);
+                TakeDue(key);
             }
         }
 
@@ -150,11 +145,12 @@ public sealed class Thresholds<TKey> : Waiting
     }
 
     // A bound without a value ends every delay that depends on it.
-    private void TakeDue(TKey key, PriorityQueue<Place, Priority> queue)
+    private void TakeDue(TKey key)
     {
-        if (queue.Count > 0)
+        ref var queue = ref CollectionsMarshal.GetValueRefOrNullRef(waiting, key);
+        if (!Unsafe.IsNullRef(ref queue) && !queue.IsEmpty)
         {
-            queues.TakeDue(queue, Core.TryValue(bound, key, out var now) ? now : null);
+            queues.TakeDue(ref queue, Core.TryValue(bound, key, out var now) ? now : null);
         }
     }
 }

@@ -1,5 +1,3 @@
-using Mommie.Runtime.Wire.Chunks;
-
 namespace Mommie.Runtime.Nodes.Matching;
 
 /// <summary>
@@ -19,8 +17,7 @@ internal sealed class WaitLists
     internal void Clear() => lists.ForEach(list => list.Clear());
 
     // A Merkle root stands for content of any size.
-    internal void NoteRetired(WireStatement statement) =>
-        bytesUntilSweep -= ChunkStore.MayContainRoot(statement.Record.Span) ? MinBytes : statement.Record.Length;
+    internal void NoteRetired(int length, bool mayContainRoot) => bytesUntilSweep -= mayContainRoot ? MinBytes : length;
 
     internal void SweepIfDue()
     {

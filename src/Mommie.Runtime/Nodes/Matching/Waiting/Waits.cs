@@ -152,7 +152,7 @@ public sealed class Waits : Waiting
         for (var i = from; i < count; i++)
         {
             var (match, ticket) = places[i];
-            if (dropsGone ? !Core.IsStale(match, ticket) : match.Ticket == ticket)
+            if (dropsGone ? !Core.IsStale(match, ticket) : places[i].IsCurrent)
             {
                 if (kept < i)
                 {
@@ -169,4 +169,8 @@ public sealed class Waits : Waiting
 }
 
 /// <summary>A match in a wait list, with the ticket under which it waits there.</summary>
-internal readonly record struct Place(Match Match, int Ticket);
+internal readonly record struct Place(Match Match, int Ticket)
+{
+    /// <summary>False once the match has been tried again. It may wait at several places, and be woken at another one.</summary>
+    internal bool IsCurrent => Match.Ticket == Ticket;
+}
