@@ -47,7 +47,9 @@ internal sealed class Pbft
     /// <returns>The processor time of the process for each, in microseconds.</returns>
     public double Slice()
     {
-        // What the other system has left behind is not collected at the expense of this one.
+        // What the other system has left behind is neither collected nor promoted at the expense of this one. A collection
+        // moves survivors up by one generation, so it takes two.
+        GC.Collect();
         GC.Collect();
         var (before, answered) = (Environment.CpuUsage.TotalTime, network.Answered);
         while (true)
