@@ -61,6 +61,24 @@ public sealed class ValueTests
     }
 
     [Fact]
+    public void Cached_extremes_are_right_for_old_versions_branches_and_removals()
+    {
+        var random = new Random(1);
+        List<ValueSet<long>> versions =
+        [
+            [0],
+        ];
+        for (var i = 0; i < 1_000; i++)
+        {
+            var from = versions[random.Next(20) == 0 ? Math.Max(0, versions.Count - random.Next(1, 9)) : ^1];
+            var removes = from.Count > 1 && i > 700 && random.Next(10) == 0;
+            versions.Add(removes ? from.Remove(from.Max()) : from.Add(random.NextInt64(-100 * i, (100 * i) + 1)));
+            foreach (var set in new[] { versions[^1], versions[random.Next(versions.Count)] })
+                Assert.Equal((set.Min(), set.Max()), (Integers.Min(set), Integers.Max(set)));
+        }
+    }
+
+    [Fact]
     public void Values_read_as_the_language_writes_them()
     {
         Assert.Equal("{2, 10}", Show.Text(ValueSet.Of(10L, 2L)));

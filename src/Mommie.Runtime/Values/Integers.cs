@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
+using Mommie.Runtime.Sharing;
 
 namespace Mommie.Runtime;
 
@@ -110,12 +111,16 @@ public static class Integers
     /// <returns>The smallest.</returns>
     /// <exception cref="SpecificationException">There are none.</exception>
     public static long Min(IReadOnlyCollection<long> numbers) =>
-        numbers.Count > 0 ? numbers.Min() : throw new SpecificationException("MIN({}) has no value");
+        numbers.Count > 0
+            ? Extremes.Of(numbers)?.Min ?? numbers.Min()
+            : throw new SpecificationException("MIN({}) has no value");
 
     /// <summary><c>MAX(S)</c>.</summary>
     /// <param name="numbers">The numbers.</param>
     /// <returns>The largest.</returns>
     /// <exception cref="SpecificationException">There are none.</exception>
     public static long Max(IReadOnlyCollection<long> numbers) =>
-        numbers.Count > 0 ? numbers.Max() : throw new SpecificationException("MAX({}) has no value");
+        numbers.Count > 0
+            ? Extremes.Of(numbers)?.Max ?? numbers.Max()
+            : throw new SpecificationException("MAX({}) has no value");
 }

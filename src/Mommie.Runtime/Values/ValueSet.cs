@@ -32,6 +32,8 @@ public sealed class ValueSet<T> : IReadOnlyCollection<T>, IEquatable<ValueSet<T>
     /// <summary>The members in their order, without an enumerator.</summary>
     internal ReadOnlySpan<T> Members => parts.Removed is null ? parts.Items.AsSpan(0, parts.Length) : this.ToArray();
 
+    internal SetParts<T> Parts => parts;
+
     IEnumerable<object?> IValueCollection.Boxed => this.Cast<object?>();
 
     /// <summary>Whether two sets have the same members.</summary>

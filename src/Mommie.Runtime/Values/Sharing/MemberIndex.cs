@@ -27,6 +27,9 @@ internal sealed class MemberIndex<T>
 
     internal T[] Items => growth.Items;
 
+    /// <summary>For integers, the extremes of some prefix of the items. Threads may overwrite each other's: each is valid.</summary>
+    internal Extremes? Extremes { get; set; }
+
     /// <summary>The position of a member of the version that is so long and has left out some positions; -1 where it is none.</summary>
     internal int IndexOf(T item, int hash, int length, ulong[]? removed)
     {
