@@ -4,6 +4,7 @@ open System.Collections.Generic
 open Mommie.Core
 open Mommie.Core.Text
 open Mommie.Core.Semantics.Growth
+open Mommie.Core.CSharp.Running.Explaining
 
 /// C# that runs the nodes of a program.
 [<AbstractClass; Sealed>]
@@ -47,6 +48,45 @@ type NodeGenerator =
         |> Option.toList
         |> List.collect (CSharp.Running.Generate.growth (List.ofSeq byHand))
         |> Convert.list convert
+
+    /// The matching plan of each transition in the nodes that `Generate` writes; empty if the program has errors.
+    static member ExplainMatching(source: SourceText, byHand: string seq) : IReadOnlyList<MatchingPlan> =
+        let extentName (extent: Entries.Extent) : string =
+            match extent with
+            | Entries.Extent.Fixed -> "fixed"
+            | Entries.Extent.Bounded -> "bounded"
+            | Entries.Extent.MayGrow -> "may grow"
+
+        let step (entry: Entries.Entry) : MatchingStep =
+            let kind, extent, fix =
+                match entry.Kind with
+                | Entries.Kind.Arrival -> "arrival", None, None
+                | Entries.Kind.Guard -> "guard", None, None
+                | Entries.Kind.Choice -> "choice", None, None
+                | Entries.Kind.Wake -> "wake", None, None
+                | Entries.Kind.Lookup -> "lookup", None, None
+                | Entries.Kind.HandWritten -> "hand-written", None, None
+                | Entries.Kind.Scan(extent, fix) -> "scan", Some(extentName extent), fix
+
+            {
+                Kind = kind
+                Span = Convert.span entry.Span
+                Source = entry.Source
+                Method = entry.Method
+                Extent = Option.toObj extent
+                Fix = Option.toObj fix
+            }
+
+        (Load.program source).Program
+        |> Option.toList
+        |> List.collect (CSharp.Running.Generate.plans (List.ofSeq byHand))
+        |> Convert.list (fun plan ->
+            {
+                Node = plan.Role
+                Transition = plan.Name
+                Span = Convert.span plan.Span
+                Steps = Convert.list step plan.Entries
+            })
 
     static member private Emit
         (source: SourceText, space: string | null, byHand: string list, plays: bool, simulates: bool)

@@ -36,6 +36,10 @@ let private analyse (p: Program) (isByHand: Node -> Transition -> bool) : Stabil
 let growth (byHand: string list) (p: Program) : Report.Finding list =
     Report.findings p (analyse p (isWrittenByHand false byHand))
 
+/// The matching plan of each transition in generated nodes, with its scans. `byHand` is as in `Options`.
+let plans (byHand: string list) (p: Program) : Explaining.Entries.TransitionPlan list =
+    Explaining.Explain.plans p (analyse p (isWrittenByHand false byHand))
+
 /// The files by name, ready to write, and warnings (MOM5105); line ends are `\n`. Errors: MOM5101, something cannot run at a node; MOM5102,
 /// the namespace is none.
 let files (options: Options) (p: Program) : Result<(string * string) list * Diagnostic list, Diagnostic list> =

@@ -12,14 +12,31 @@ open Mommie.Core.CSharp.Environment
 open Mommie.Core.CSharp.Expressions
 open Mommie.Core.CSharp.Running.Elements
 
-/// `left` of one element equals `right` of another. Both give C# from what stands for the elements.
-type private Equation =
+/// What an index of an element is keyed by.
+[<RequireQualifiedAccess>]
+type Key =
+    /// the record, or the part on which a quorum agrees
+    | Whole
+    | Field of string
+    /// an expression of the element's names
+    | Computed of Expr
+
+/// One side of an equation. `Value` gives C# from what stands for the element.
+type Side =
     {
-        Left: string
-        LeftValue: Env -> CsExpr -> CsExpr
-        Right: string
-        RightValue: Env -> CsExpr -> CsExpr
-        Type: Type
+        Element: Element
+        Key: Key
+        Value: Env -> CsExpr -> CsExpr
+    }
+
+/// `Own`, of the element that is looked up, equals `Given`, of one that is at hand.
+type Equation = { Own: Side; Given: Side; Type: Type }
+
+/// How an element is found: through one index on all the equations, or by a scan if there is none.
+type Join =
+    {
+        Element: Element
+        Equations: Equation list
     }
 
 /// A field of an element that all its issuers agree on.
@@ -62,8 +79,18 @@ let private equations (cx: Context) (node: Node) (elements: Element list) : Equa
             Some one
         | _ -> None
 
-    let valueOf (from: Element) wanted (value: Expr) env holder =
-        translate (bindAll (names cx holder from) env) wanted value
+    let side (e: Element) (key: Key) (value: Env -> CsExpr -> CsExpr) : Side =
+        {
+            Element = e
+            Key = key
+            Value = value
+        }
+
+    let computed (from: Element) (wanted: Type) (value: Expr) : Side =
+        side from (Key.Computed value) (fun env holder -> translate (bindAll (names cx holder from) env) wanted value)
+
+    let field (e: Element) (p: Pattern) (f: Binder) : Side =
+        side e (Key.Field f.Name) (fieldOf cx e p f)
 
     let direct =
         elements
@@ -81,22 +108,20 @@ let private equations (cx: Context) (node: Node) (elements: Element list) : Equa
                     List.zip (cx.Record(p.Record).Fields) p.Fields
                     |> List.choose (fun (f, c) ->
                         match c with
-                        | Equals value ->
-                            other e value |> Option.map (fun from -> from, f.Type, fieldOf cx e p f, value)
+                        | Equals value -> other e value |> Option.map (fun from -> from, f.Type, field e p f, value)
                         | _ -> None)
 
                 let wholes =
                     p.Is
                     |> List.choose (fun value ->
-                        other e value |> Option.map (fun from -> from, TRecord p.Record, whole, value))
+                        other e value
+                        |> Option.map (fun from -> from, TRecord p.Record, side e Key.Whole whole, value))
 
                 fields @ wholes
                 |> List.map (fun (from, t, own, value) ->
                     {
-                        Left = e.Name
-                        LeftValue = own
-                        Right = from.Name
-                        RightValue = valueOf from t value
+                        Own = own
+                        Given = computed from t value
                         Type = t
                     }))
 
@@ -113,22 +138,45 @@ let private equations (cx: Context) (node: Node) (elements: Element list) : Equa
                     match c with
                     | Equals value when Set.isEmpty (Walk.localNames value) && not (isLiteral value) ->
                         let said = translate (environment cx node.Role "node") f.Type value
-                        Some(e, f.Type, fieldOf cx e p f, Printer.printExpr 0 said)
+                        Some(e, f.Type, field e p f, Printer.printExpr 0 said)
                     | _ -> None))
 
     let shared =
         List.allPairs constrained constrained
         |> List.filter (fun ((a, _, _, x), (b, _, _, y)) -> a.Name < b.Name && x = y)
-        |> List.map (fun ((a, t, left, _), (b, _, right, _)) ->
-            {
-                Left = a.Name
-                LeftValue = left
-                Right = b.Name
-                RightValue = right
-                Type = t
-            })
+        |> List.map (fun ((_, t, left, _), (_, _, right, _)) -> { Own = left; Given = right; Type = t })
 
     direct @ shared
+
+/// The order in which the other elements are joined when `arrived` has come.
+let plan (cx: Context) (node: Node) (elements: Element list) (arrived: Element) : Join list =
+    let equations = equations cx node elements
+
+    // Of calls only the first is there, so they need no index.
+    let joinOf (there: Set<string>) (e: Element) : Join =
+        {
+            Element = e
+            Equations =
+                equations
+                |> List.collect (fun q -> [ q; { q with Own = q.Given; Given = q.Own } ])
+                |> List.filter (fun q ->
+                    not e.Clause.IsCalled
+                    && q.Own.Element.Name = e.Name
+                    && there.Contains q.Given.Element.Name)
+        }
+
+    let rec next (there: Set<string>) : Join list =
+        let left =
+            elements
+            |> List.filter (fun e -> not (there.Contains e.Name))
+            |> List.map (joinOf there)
+
+        // First those that can be looked up.
+        match List.sortBy _.Equations.IsEmpty left with
+        | [] -> []
+        | first :: _ -> first :: next (there.Add first.Element.Name)
+
+    next (Set.singleton arrived.Name)
 
 /// What to do when `arrived` has come, held in the local `holder`: go through the others that fit and consider each match.
 let arrival
@@ -141,66 +189,27 @@ let arrival
     (holder: string)
     (consider: (Element -> CsExpr) -> CsStatement)
     : CsStatement list =
-    let equations = equations cx node elements
+    let holderOf (e: Element) : CsExpr =
+        Word(if e.Name = arrived.Name then holder else e.Name)
 
-    let holderOf (e: Element) =
-        if e.Name = arrived.Name then holder else e.Name
+    let key (q: Equation) : CsExpr = q.Own.Value env (Word "each")
 
-    let isCall (e: Element) =
-        match e.Clause with
-        | Called _ -> true
-        | Said _
-        | Agreed _ -> false
+    let value (q: Equation) : CsExpr =
+        q.Given.Value env (holderOf q.Given.Element)
 
-    /// How an element is found by those that are there already. Of calls only the first is there.
-    let lookUp (there: Set<string>) (e: Element) =
-        equations
-        |> List.choose (fun q ->
-            if isCall e then
-                None
-            elif q.Left = e.Name && there.Contains q.Right then
-                Some(q.Type, q.LeftValue, q.Right, q.RightValue)
-            elif q.Right = e.Name && there.Contains q.Left then
-                Some(q.Type, q.RightValue, q.Left, q.LeftValue)
-            else
-                None)
-
-    let byName = elements |> List.map (fun e -> e.Name, e) |> Map.ofList
-
-    let rec next there (left: Element list) =
-        match left with
-        | [] -> [ consider (fun e -> Word(holderOf e)) ]
-        | _ ->
-            // First those that can be looked up.
-            let e =
-                left
-                |> List.tryFind (fun e -> not (List.isEmpty (lookUp there e)))
-                |> Option.defaultValue left.Head
-
+    let rec loops (joins: Join list) : CsStatement list =
+        match joins with
+        | [] -> [ consider holderOf ]
+        | { Element = e; Equations = equations } :: rest ->
             let source =
-                match lookUp there e with
+                match equations with
                 | [] -> store.SourceOf(env, e)
-                | [ t, key, from, value ] ->
-                    let index = store.Index(env, e, t, key env (Word "each"))
-                    call (Word index) "Find" [ value env (Word(holderOf byName[from])) ]
+                | [ q ] -> call (Word(store.Index(env, e, q.Type, key q))) "Find" [ value q ]
                 | several ->
-                    let types = several |> List.map (fun (t, _, _, _) -> t)
-                    let keys = several |> List.map (fun (_, key, _, _) -> key env (Word "each"))
+                    let types = several |> List.map _.Type
+                    let keys, values = List.map key several, List.map value several
+                    call (Word(store.Index(env, e, TTuple types, TupleValue keys))) "Find" [ TupleValue values ]
 
-                    let values =
-                        several
-                        |> List.map (fun (_, _, from, value) -> value env (Word(holderOf byName[from])))
+            [ ForEach(store.TypeOf(env, e), e.Name, source, loops rest) ]
 
-                    let index = store.Index(env, e, TTuple types, TupleValue keys)
-                    call (Word index) "Find" [ TupleValue values ]
-
-            [
-                ForEach(
-                    store.TypeOf(env, e),
-                    e.Name,
-                    source,
-                    next (there.Add e.Name) (left |> List.filter (fun x -> x.Name <> e.Name))
-                )
-            ]
-
-    next (Set.singleton arrived.Name) (elements |> List.filter (fun e -> e.Name <> arrived.Name))
+    loops (plan cx node elements arrived)

@@ -24,9 +24,20 @@ type Bound =
         Keys: Binder list
     }
 
+/// The clause of a trigger that a step comes from.
+[<RequireQualifiedAccess>]
+type Origin =
+    | Pattern of Pattern
+    | Pick of Generator
+    | Where of conjunct: Expr
+    | Unless of Pattern
+
 /// What a match does before its body runs, in this order.
 type Step =
     {
+        Origin: Origin
+        /// the expressions that it evaluates
+        Exprs: Expr list
         /// the names that must have values before
         Needs: Set<string>
         Reads: Reads
@@ -66,8 +77,10 @@ let opposite (b: Bound) : Bound =
 let private localNames es =
     es |> List.map Walk.localNames |> Set.unionMany
 
-let private step (n: Node) (groups: string list) (es: Expr list) (deed: Deed) : Step =
+let private step (n: Node) (origin: Origin) (groups: string list) (es: Expr list) (deed: Deed) : Step =
     {
+        Origin = origin
+        Exprs = es
         Needs = localNames es
         Reads = ofExprs n es
         Groups = groups
@@ -122,12 +135,21 @@ let private ofQuorum (cx: Context) (env: Env) (n: Node) (e: Element) (p: Pattern
         List.zip (cx.Record(p.Record).Fields) p.Fields
         |> List.choose (fun (f, c) ->
             match c with
-            | Equals e -> Some(step n [] [ e ] (Condition(Infix("==", partField cx p part f, translate env f.Type e))))
+            | Equals e ->
+                Some(
+                    step
+                        n
+                        (Origin.Pattern p)
+                        []
+                        [ e ]
+                        (Condition(Infix("==", partField cx p part f, translate env f.Type e)))
+                )
             | _ -> None)
 
     let whole =
         p.Is
-        |> List.map (fun e -> step n [] [ e ] (Condition(Infix("==", part, translate env (TRecord p.Record) e))))
+        |> List.map (fun e ->
+            step n (Origin.Pattern p) [] [ e ] (Condition(Infix("==", part, translate env (TRecord p.Record) e))))
 
     // What is left is asked of each statement.
     let each =
@@ -156,7 +178,7 @@ let private ofQuorum (cx: Context) (env: Env) (n: Node) (e: Element) (p: Pattern
         call holder "Has" (size :: issuers :: defaultArg (audience env each) [ accepts ])
 
     let enough =
-        { step n [ e.Name ] asked (Condition has) with
+        { step n (Origin.Pattern p) [ e.Name ] asked (Condition has) with
             Needs = needs
         }
 
@@ -175,7 +197,7 @@ let private ofQuorum (cx: Context) (env: Env) (n: Node) (e: Element) (p: Pattern
                 Named("Quorum", [ cx.Type(TRecord p.Record); fst (Patterns.partOf env p) ])
 
             [
-                { step n [ e.Name ] asked (Each(typ, quorum, source, List.map value names)) with
+                { step n (Origin.Pattern p) [ e.Name ] asked (Each(typ, quorum, source, List.map value names)) with
                     Needs = needs
                 }
             ]
@@ -189,7 +211,7 @@ let private ofElement (cx: Context) (env: Env) (n: Node) (e: Element) : Step lis
     | Called _ -> []
     | Said p ->
         Patterns.conditions env (Member(holder, "Said")) p
-        |> List.map (fun (es, condition) -> step n [] es (Condition condition))
+        |> List.map (fun (es, condition) -> step n (Origin.Pattern p) [] es (Condition condition))
     | Agreed p -> ofQuorum cx env n e p
 
 /// A comparison with a bound, so that old matches are not tried again at each change of it.
@@ -238,7 +260,7 @@ let private bound (n: Node) (given: Binder list) (e: Expr) : Bound option =
 
 let private pick (cx: Context) (env: Env) (n: Node) (g: Generator) : Step =
     match g.Source.Node with
-    | SetLiteral [ one ] -> step n [] [ one ] (Name(g.Binder, translate env g.Binder.Type one))
+    | SetLiteral [ one ] -> step n (Origin.Pick g) [] [ one ] (Name(g.Binder, translate env g.Binder.Type one))
     | _ ->
         let each =
             cx.LoopVariable(g.Binder.Name, "each" + Names.pascal ((cx.Local g.Binder.Name).TrimStart '@'))
@@ -249,7 +271,12 @@ let private pick (cx: Context) (env: Env) (n: Node) (g: Generator) : Step =
             | TSeq t -> t
             | t -> t
 
-        step n [] [ g.Source ] (Each(cx.Type item, each, translate env g.Source.Type g.Source, [ g.Binder, Word each ]))
+        step
+            n
+            (Origin.Pick g)
+            []
+            [ g.Source ]
+            (Each(cx.Type item, each, translate env g.Source.Type g.Source, [ g.Binder, Word each ]))
 
 /// The steps of a trigger, in source order.
 let ofTrigger (cx: Context) (env: Env) (n: Node) (t: Transition) (elements: Element list) : Step list =
@@ -264,13 +291,13 @@ let ofTrigger (cx: Context) (env: Env) (n: Node) (t: Transition) (elements: Elem
             match e.Node with
             // What is known stays known: only the variables in the pattern can make the condition true again.
             | Unary(UnaryOp.Not, { Node = Known p }) ->
-                let asked = step n [] [ e ] (Condition(translate env TBool e))
+                let asked = step n (Origin.Where e) [] [ e ] (Condition(translate env TBool e))
 
                 { asked with
                     Reads = ofExprs n (Walk.patternExprs p)
                 }
             | _ ->
-                { step n [] [ e ] (Condition(translate env TBool e)) with
+                { step n (Origin.Where e) [] [ e ] (Condition(translate env TBool e)) with
                     Bound = bound n given e
                 })
 
@@ -281,7 +308,7 @@ let ofTrigger (cx: Context) (env: Env) (n: Node) (t: Transition) (elements: Elem
             let es = Walk.patternExprs p
             let own = patternBinders p |> List.map _.Name |> Set.ofList
 
-            { step n [] es (Condition(Prefix("!", Patterns.known env p))) with
+            { step n (Origin.Unless p) [] es (Condition(Prefix("!", Patterns.known env p))) with
                 Needs = Set.difference (localNames es) own
             })
 

@@ -14,6 +14,7 @@ open Mommie.Core.CSharp.Records
 open Mommie.Core.CSharp.Running.Elements
 open Mommie.Core.CSharp.Running.Reads
 open Mommie.Core.CSharp.Running.MatchSteps
+open Mommie.Core.CSharp.Running.MatchPlans
 
 /// The values that make an instance, and their type.
 let instance (cx: Context) (t: Transition) : CsType * CsExpr =
@@ -57,22 +58,6 @@ let private changes (cx: Context) (n: Node) (reads: Reads) (groups: string list)
        |> List.map (fun r -> Member(Member(node, cx.TableName(n.Role, r.Name)), "Changes")))
     @ (groups |> List.distinct |> List.map (fun g -> Member(Word g, "NewIssuers")))
 
-/// The map of Ints from whose entry for `key` a bound is computed, if it reads nothing else that changes.
-let rec private boundingMap (n: Node) (key: Binder) (bound: Expr) : Expr option =
-    let isFixed (e: Expr) : bool = Reads.isConstant (ofExprs n [ e ])
-
-    let entryOf (map: Expr) (at: Expr) : Expr option =
-        match map.Node, map.Type with
-        | Variable _, TMap(_, TInt) when at.Node = Local key.Name -> Some map
-        | _ -> None
-
-    match bound.Node with
-    | MapAt(map, at) -> entryOf map at
-    | BuiltinCall(Builtin.Get, [ map; at; fallback ]) when isFixed fallback -> entryOf map at
-    | Binary(_, left, right) when isFixed right -> boundingMap n key left
-    | Binary(_, left, right) when isFixed left -> boundingMap n key right
-    | _ -> None
-
 /// Suspends the match until a bound passes its number.
 let private waitForBound (m: MatchClass) (b: Bound) : CsStatement =
     let cx, store, n, env = m.Context, m.Store, m.Owner, m.Env
@@ -107,10 +92,7 @@ let private waitForBound (m: MatchClass) (b: Bound) : CsStatement =
         | _ -> ">=", true
 
     let map: CsExpr option =
-        List.tryExactlyOne b.Keys
-        |> Option.bind (fun key -> boundingMap n key b.Moving)
-        |> Option.filter (fun map -> cx.Type map.Type = cx.Type(TMap(b.Keys.Head.Type, TInt)))
-        |> Option.map (fun map -> translate here map.Type map)
+        watchedMap cx n b |> Option.map (fun map -> translate here map.Type map)
 
     let name =
         store.Threshold(
@@ -124,18 +106,20 @@ let private waitForBound (m: MatchClass) (b: Bound) : CsStatement =
 
     Do(call (Member(Word "node", name)) "Add" [ Word "this"; key; translate env TInt b.Own ])
 
-/// Suspends the match until something that it reads changes.
-let private waitFor (m: MatchClass) (reads: Reads) (groups: string list) : CsStatement list =
-    match changes m.Context m.Owner reads groups with
-    | [] -> []
-    | waits -> [ Do(Invoke(Word "WaitFor", [], waits)) ]
+let private suspend (m: MatchClass) (wait: Wait) : CsStatement list =
+    match wait with
+    | Threshold b -> [ waitForBound m b ]
+    | Change(reads, groups) ->
+        match changes m.Context m.Owner reads groups with
+        | [] -> []
+        | waits -> [ Do(Invoke(Word "WaitFor", [], waits)) ]
 
 /// Guards one choice, so that the others are still tried if a condition is undefined for it.
-let private guarded (m: MatchClass) (statements: CsStatement list) (steps: Step list) : CsStatement list =
+let private guarded (m: MatchClass) (statements: CsStatement list) (steps: PlannedStep list) : CsStatement list =
     let cx, t = m.Context, m.Transition
     let hasDelay = t.Delay |> Option.bind _.Times |> Option.forall Totality.total
 
-    if hasDelay && steps |> List.forall _.IsTotal then
+    if hasDelay && steps |> List.forall _.Step.IsTotal then
         statements
     else
         [
@@ -147,38 +131,28 @@ let private guarded (m: MatchClass) (statements: CsStatement list) (steps: Step 
             )
         ]
 
-/// The search for an enabled instance. `before`: what the names chosen so far read; `isInside`: within a loop over choices.
-let rec private search (m: MatchClass) (before: Reads) (isInside: bool) (steps: Step list) : CsStatement list =
+/// The search for an enabled instance.
+let rec private search (m: MatchClass) (steps: PlannedStep list) : CsStatement list =
     let cx = m.Context
 
     match steps with
     | [] -> [ If(Invoke(Word "Choose", [], [ m.Instance ]), [ Do(Word "return") ], []) ]
-    | step :: rest ->
-        let reads = both before step.Reads
+    | planned :: rest ->
+        let otherwise =
+            match planned.Wait with
+            | Some wait -> suspend m wait @ [ Do(Word "return") ]
+            | None -> [ Do(Word "continue") ]
 
-        match step.Does with
-        | Condition condition ->
-            let otherwise =
-                match step.Bound with
-                | _ when isInside -> [ Do(Word "continue") ]
-                | Some b when Reads.isConstant before -> [ waitForBound m b; Do(Word "return") ]
-                | _ -> waitFor m reads step.Groups @ [ Do(Word "return") ]
-
-            If(negate condition, otherwise, []) :: search m before isInside rest
+        match planned.Step.Does with
+        | Condition condition -> If(negate condition, otherwise, []) :: search m rest
         | Name(b, value) ->
-            // With the last name the instance is known: where it has fired, no condition has to be asked.
-            let isKnown = not (isInside || m.IsGiven) && List.forall isCondition rest
             let hasFired = if rest.IsEmpty then "base.IsSpent" else "IsFiredAndLive"
 
             [
                 Assign(Word(cx.Local b.Name), value)
-                if isKnown then
-                    If(
-                        Invoke(Word hasFired, [], [ m.Instance ]),
-                        waitFor m reads step.Groups @ [ Do(Word "return") ],
-                        []
-                    )
-                yield! search m reads isInside rest
+                if planned.Wait.IsSome then
+                    If(Invoke(Word hasFired, [], [ m.Instance ]), otherwise, [])
+                yield! search m rest
             ]
         | Each(typ, each, source, names) ->
             [
@@ -187,7 +161,7 @@ let rec private search (m: MatchClass) (before: Reads) (isInside: bool) (steps: 
                     each,
                     source,
                     (names |> List.map (fun (b, value) -> Assign(Word(cx.Local b.Name), value)))
-                    @ guarded m (search m reads true rest) rest
+                    @ guarded m (search m rest) rest
                 )
             ]
 
@@ -213,28 +187,6 @@ let private returnIfGone (m: MatchClass) (elements: Element list) : CsStatement 
         [
             If(conditions |> List.reduce (fun a b -> Infix("||", a, b)), [ Do(Word "return") ], [])
         ]
-
-/// What a match waits for after its search: another instance may become enabled, and a delay ends when a condition fails.
-let private finalWaits
-    (m: MatchClass)
-    (choices: Binder list)
-    (all: Reads)
-    (groups: string list)
-    (ordered: Step list)
-    : CsStatement list =
-    let t = m.Transition
-
-    if m.IsGiven && t.Delay.IsNone && List.isEmpty choices then
-        []
-    elif t.Delay.IsNone then
-        waitFor m all groups
-    else
-        // A comparison that holds before any choice is made ends the delay when its bound passes, and at no other change.
-        let first = List.takeWhile isCondition ordered
-        let others = List.filter _.Bound.IsNone first @ List.skip first.Length ordered
-
-        (first |> List.choose _.Bound |> List.map (opposite >> waitForBound m))
-        @ waitFor m (others |> List.fold (fun reads s -> both reads s.Reads) nothing) groups
 
 /// The trigger's names: properties for those that its elements bind, fields for those that are chosen.
 let private bindingMembers (cx: Context) (elements: Element list) (choices: Binder list) : CsMember list =
@@ -316,13 +268,8 @@ let declaration
     (body: CsStatement list)
     : CsDeclaration =
     let env = environment cx n.Role "node"
-    let elements = ofTransition t
-    let steps = ofTrigger cx env n t elements
-
-    // Ways to choose are tried one after the other; their names are fields.
-    let picked = t.Picks |> List.map _.Binder
-    let choices = List.collect chosen elements @ picked |> List.distinctBy _.Name
-    let chosenNames = choices |> List.map _.Name |> Set.ofList
+    let plan = MatchPlans.ofTransition cx n t
+    let elements = plan.Elements
     let instanceType, instanceValue = instance cx t
 
     let m: MatchClass =
@@ -333,22 +280,12 @@ let declaration
             Transition = t
             Env = env
             Instance = instanceValue
-            IsGiven = instanceBinders t |> List.forall (fun b -> not (chosenNames.Contains b.Name))
+            IsGiven = plan.IsGiven
         }
 
-    let all = steps |> List.fold (fun reads s -> both reads s.Reads) nothing
-
-    let groups =
-        elements
-        |> List.choose (fun e ->
-            match e.Clause with
-            | Agreed _ -> Some e.Name
-            | _ -> None)
-
-    let ordered = ordered chosenNames steps
-    let waits = finalWaits m choices all groups ordered
-    let everything = changes cx n (both all (ofBody n t.Body)) groups
-    let bindings = bindingMembers cx elements choices
+    let waits = List.collect (suspend m) plan.Afterwards
+    let everything = changes cx n (both plan.Reads (ofBody n t.Body)) plan.Groups
+    let bindings = bindingMembers cx elements plan.Choices
 
     let parameters =
         (cx.CoreType n.Role + " node")
@@ -360,7 +297,7 @@ let declaration
 
     // Deferred, because it allocates names and those of the bindings come first.
     let searchBody () : CsStatement list =
-        returnIfGone m elements @ search m nothing false ordered @ waits
+        returnIfGone m elements @ search m plan.Steps @ waits
 
     {
         Doc = doc cx t.Doc ("TRANSITION " + t.Name + " of NODE " + n.Role) t.Span

@@ -16,7 +16,7 @@ internal static class GenerateCommand
         output.Description += " (required without --explain)";
         var explain = new Option<bool>("--explain")
         {
-            Description = "List what is bounded in each node's memory and what may grow",
+            Description = "List what may grow in each node's memory, and each transition's matching plan and scans",
         };
         var space = Arguments.Namespace();
         var byHand = new Option<string[]>("--by-hand")
@@ -57,6 +57,7 @@ internal static class GenerateCommand
                     if (code == ExitCode.Ok && parse.GetValue(explain))
                         renderer.Growth(
                             session.Compute(() => NodeGenerator.ExplainGrowth(source, transitions)),
+                            session.Compute(() => NodeGenerator.ExplainMatching(source, transitions)),
                             generated.Diagnostics
                         );
                     else

@@ -53,7 +53,11 @@ internal interface IRenderer
     void Mechanisms(MechanismTable table, ExitCode code);
 
     /// <summary>What <c>generate --explain</c> found, with the program's warnings.</summary>
-    void Growth(IReadOnlyList<GrowthFinding> findings, IReadOnlyList<Diagnostic> diagnostics);
+    void Growth(
+        IReadOnlyList<GrowthFinding> findings,
+        IReadOnlyList<MatchingPlan> plans,
+        IReadOnlyList<Diagnostic> diagnostics
+    );
 
     /// <summary>What <c>status</c> found.</summary>
     /// <param name="report">The nodes.</param>

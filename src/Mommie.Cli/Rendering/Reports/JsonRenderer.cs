@@ -113,7 +113,11 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
     }
 
     /// <inheritdoc/>
-    public void Growth(IReadOnlyList<GrowthFinding> findings, IReadOnlyList<Diagnostic> diagnostics) =>
+    public void Growth(
+        IReadOnlyList<GrowthFinding> findings,
+        IReadOnlyList<MatchingPlan> plans,
+        IReadOnlyList<Diagnostic> diagnostics
+    ) =>
         Write(json =>
         {
             json.WriteString("verdict", VerdictOf(ExitCode.Ok));
@@ -133,6 +137,7 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
                     json.WriteString("mend", finding.Fix);
                 }
             );
+            List(json, "matching", plans, plan => MatchingJson.Write(json, plan));
         });
 
     /// <inheritdoc/>
@@ -468,7 +473,7 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
             }
         );
 
-    private static void WriteSpan(Utf8JsonWriter json, SourceSpan span)
+    internal static void WriteSpan(Utf8JsonWriter json, SourceSpan span)
     {
         json.WriteString("file", span.File);
         json.WriteNumber("line", span.StartLine);

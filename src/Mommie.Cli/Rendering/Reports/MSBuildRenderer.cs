@@ -70,12 +70,18 @@ internal sealed class MSBuildRenderer(TextWriter output) : IRenderer
     }
 
     /// <inheritdoc/>
-    public void Growth(IReadOnlyList<GrowthFinding> findings, IReadOnlyList<Diagnostic> diagnostics)
+    public void Growth(
+        IReadOnlyList<GrowthFinding> findings,
+        IReadOnlyList<MatchingPlan> plans,
+        IReadOnlyList<Diagnostic> diagnostics
+    )
     {
         foreach (var f in findings)
             output.WriteLine(
                 $"{Words.Place(f.Span)}: info : {f.Node}.{f.Name}: {$"{GrowthText.Verdict(f)}. {f.Fix}".TrimEnd()}"
             );
+        foreach (var line in plans.SelectMany(MatchingText.ScanRemarks))
+            output.WriteLine(line);
         Diagnostics(diagnostics, ExitCode.Ok);
     }
 

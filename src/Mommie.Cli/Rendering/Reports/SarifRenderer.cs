@@ -52,8 +52,11 @@ internal sealed class SarifRenderer(TextWriter output) : IRenderer
     public void Mechanisms(MechanismTable table, ExitCode code) => Diagnostics(table.Diagnostics, code);
 
     /// <inheritdoc/>
-    public void Growth(IReadOnlyList<GrowthFinding> findings, IReadOnlyList<Diagnostic> diagnostics) =>
-        Diagnostics(diagnostics, ExitCode.Ok);
+    public void Growth(
+        IReadOnlyList<GrowthFinding> findings,
+        IReadOnlyList<MatchingPlan> plans,
+        IReadOnlyList<Diagnostic> diagnostics
+    ) => Diagnostics(diagnostics, ExitCode.Ok);
 
     /// <inheritdoc/>
     public void Status(StatusReport report, bool listsPeers) => Diagnostics(report.Diagnostics, report.Code);

@@ -162,10 +162,16 @@ internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
     }
 
     /// <inheritdoc/>
-    public void Growth(IReadOnlyList<GrowthFinding> findings, IReadOnlyList<Diagnostic> diagnostics)
+    public void Growth(
+        IReadOnlyList<GrowthFinding> findings,
+        IReadOnlyList<MatchingPlan> plans,
+        IReadOnlyList<Diagnostic> diagnostics
+    )
     {
         Diagnostics(diagnostics, ExitCode.Ok);
         GrowthText.Write(output, style, findings);
+        output.WriteLine();
+        MatchingText.Write(output, style, plans);
     }
 
     /// <inheritdoc/>

@@ -31,6 +31,34 @@ public sealed class ExplainTests : IDisposable
     }
 
     [Fact]
+    public void A_scan_has_its_line_and_a_rewrite_in_every_format()
+    {
+        const string Stale = """
+            PROGRAM Stale
+            ROLE Server S;
+            RECORD Entry { Int slot; }
+            NODE Server IN S {
+              VAR Int odd <- 0;
+              INPUT ask(Int n);
+              TRANSITION Send ON ask(n) @@{ odd <- n % 2; PUBLISH [ME, S, NOONE] Entry(n); @@}
+              TRANSITION Take WHEN [S >= 1, ME, NOONE] Entry e
+              WHERE e.slot == odd @@{ odd <- 0; @@}
+            }
+            """;
+        string Explain(string format) => Tool.RunWith(Stale, "generate", "-", "--explain", "--format", format).Output;
+
+        using var json = JsonDocument.Parse(Explain("json"));
+        var take = json.RootElement.GetProperty("matching")[1];
+        var scan = take.GetProperty("steps").EnumerateArray().Single(s => s.GetProperty("kind").GetString() == "scan");
+        Assert.Equal("Take", take.GetProperty("transition").GetString());
+        Assert.Equal(9, scan.GetProperty("line").GetInt32());
+        Assert.Equal("may grow", scan.GetProperty("extent").GetString());
+        Assert.Contains("e.slot >= odd && e.slot <= odd", scan.GetProperty("mend").GetString());
+        Assert.EndsWith("1 scan, of which 1 may grow: line 9", Explain("text").TrimEnd());
+        Assert.Matches(@"\(9,.*info : Server\.Take: e\.slot == odd: SCAN", Explain("msbuild"));
+    }
+
+    [Fact]
     public void Without_it_an_output_directory_is_required() =>
         Assert.Equal(ExitCode.Input, Tool.Run("generate", Program).Code);
 
