@@ -75,7 +75,7 @@ let private changes (program: Program) (section: string) (line: string) : (strin
                     "not trusted", [ $"{selectors} : {r.Name};" ]
 
             if section = "[Dissemination]" then
-                "no time", [ line.Replace("20ms", "0ms").Replace("50ms", "0ms") ]
+                "no time", [ line.Replace("20ms", "0ms").Replace("50ms", "0ms").Replace("500ms", "0ms") ]
     ]
 
 let private mutants (program: Program) (text: string) : Mutant list =

@@ -117,7 +117,7 @@ let private changes (section: string) (line: string) : (string * string list) li
                 "digest", [ line.Replace("SHA-256", "MD5") ]
 
             if section = "[Dissemination]" then
-                "no time", [ line.Replace("50ms", "0ms") ]
+                "no time", [ line.Replace("50ms", "0ms").Replace("500ms", "0ms") ]
         | None -> ()
     ]
 
