@@ -84,7 +84,7 @@ internal sealed class Journal
             return false;
         }
 
-        var publication = new Publication(statement, citing, verifiers, number, now);
+        var publication = new Publication(statement, citing, verifiers, number, now) { Parties = parties };
         publication.Unwatched += earlier?.Unwatched ?? 0;
         live.Add(statement, publication);
         evidence.Cite(citing);
@@ -253,10 +253,12 @@ internal sealed class Journal
                 throw reader.Malformed("a publication twice, or one of another issuer");
             }
 
-            var verifiers = Receivers(statement.Verifiers, partiesOf(statement));
+            var parties = partiesOf(statement);
+            var verifiers = Receivers(statement.Verifiers, parties);
             var publication = new Publication(statement, reader.StatementList(), verifiers, reader.Number(), now)
             {
                 Owed = 1,
+                Parties = parties,
             };
             live.Add(statement, publication);
             evidence.Cite(publication.Citing);

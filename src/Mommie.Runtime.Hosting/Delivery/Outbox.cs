@@ -96,7 +96,12 @@ internal sealed class Outbox(
 
     /// <summary>Whether the duty to deliver a publication to this verifier holds.</summary>
     public bool IsPromised(Publication publication) =>
-        publication.IsLive && !(publication.HasEnded && stages.EndsAtUntil(publication.Statement, verifier));
+        publication.IsLive
+        && !(
+            publication.HasEnded
+            && stages.EndsAtUntil(publication.Statement, verifier)
+            && !publication.Parties.Contains(verifier)
+        );
 
     /// <summary>Owes it one more.</summary>
     public void Add(Publication publication, TimeSpan now)

@@ -44,6 +44,9 @@ internal sealed class Publication(
     /// <summary>Whether its UNTIL has held. It stays live for the receivers whose line does not end at UNTIL.</summary>
     public bool HasEnded { get; set; }
 
+    /// <summary>Those who attest it. An UNTIL never ends delivery to them, since other verifiers may wait for their attestations.</summary>
+    public IReadOnlyList<Principal> Parties { get; init; } = [];
+
     /// <summary>The hash that names it in stages; null if it has none.</summary>
     public string? StagedAs { get; set; }
 

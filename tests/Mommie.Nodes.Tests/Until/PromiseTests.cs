@@ -52,6 +52,20 @@ public sealed class PromiseTests
         Assert.Equal(9, writer.Core.Promises!.Count);
     }
 
+    [Fact]
+    public void Votes_count_against_the_quota_of_promises()
+    {
+        var program = UntilPrograms.Of(UntilPrograms.Notes);
+        var probe = new PromiseRecorder(program, "w1");
+        probe.Call("write(1)");
+        var writer = new PromiseRecorder(program, "w1", quota: Runtime.Nodes.Matching.Budgets.Cost(probe.Published[0]));
+        writer.Call("write(1)");
+        writer.Deliver(program.Say("s1", "w1", "Kept(2)"));
+        Assert.Empty(writer.Abandoned);
+        writer.Deliver(program.Say("s1", "w1", "Kept(1)"));
+        Assert.Single(writer.Abandoned);
+    }
+
     [Theory]
     [InlineData("inlined", "Ack(1, 1)")]
     [InlineData("reached", "Mark(3)")]

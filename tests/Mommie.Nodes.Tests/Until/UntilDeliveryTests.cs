@@ -147,6 +147,17 @@ public sealed class UntilDeliveryTests
         Assert.Equal(1, cluster.Outputs("s3"));
     }
 
+    [Fact]
+    public void A_verifier_that_also_attests_is_never_skipped()
+    {
+        var deployment = Spec("PrimaryBackup/matrix.deploy") + "[Dissemination] C -> R : UNTIL;";
+        using var cluster = new UntilCluster(Repaired, deployment, absent: "r4");
+        cluster.Call("c1", "submit(a)");
+        Assert.Equal(1, cluster.Outputs("c1"));
+        cluster.Start("r4");
+        Assert.Contains(cluster.Peers.Frames, frame => frame is { From: "c1", To: "r4", Kind: FrameKind.Statement });
+    }
+
     [Theory]
     [InlineData(Stopping, Unicast, false, 2)]
     [InlineData(Stopping, Unicast, true, 2)]

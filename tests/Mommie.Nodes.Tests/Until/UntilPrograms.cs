@@ -40,7 +40,7 @@ internal static class UntilPrograms
             v <- 1 - v;
           @@}
           ON reached(k) @@{ last <- k; PUBLISH [ME, S, NOONE] Reached(k) UNTIL [S >= 2, ME, NOONE] Mark m {{ n == *; WHERE m.n > k; }}; @@}
-          ON inlined(k) @@{ last <- k; PUBLISH [ME, S, NOONE] Inlined(k) UNTIL [_, ME, _] Ack a {{ n == k / 2; WHERE above(a.r); }}; @@}
+          ON inlined(k) @@{ last <- k; PUBLISH [ME, S, NOONE] Inlined(k) UNTIL [_, ME, _] Ack a {{ WHERE k / 2 == a.n && above(a.r); }}; @@}
           ON whole(k) @@{ last <- k; PUBLISH [ME, S, NOONE] Whole(k) UNTIL [s S == 1, ME, _] Ack a {{ a == Ack(k / 2, v); }}; @@}
           ON sized(k) @@{ last <- k; PUBLISH [ME, S, NOONE] Sized(k) UNTIL [q S == k + 1, ME, _] Ack {{ n == v; r == 0; }}; @@}
           ON backed(k) @@{

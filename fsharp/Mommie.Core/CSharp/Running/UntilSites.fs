@@ -75,38 +75,26 @@ let private quorum (env: Env) (p: Pattern) (site: CsExpr) : CsExpr =
         Invoke(Member(site, "WithQuorum"), [ partType ], [ part; size ])
     | _ -> site
 
+/// For parts of the record that are compared with values: the lambda for the parts, and the lambda for the values.
+let private sides (env: Env) (pairs: (Expr * Expr) list) : CsExpr list =
+    let whole = env.Context.Fresh("whole", 0)
+    let inner = bind Untils.AwaitedRecord (Value(Word whole)) env
+
+    let lambda (parameter: string) (side: Expr * Expr -> Expr) =
+        Lambda([ parameter ], Watches.combine [ for pair in pairs -> translate inner (fst pair).Type (side pair) ])
+
+    [ lambda whole fst; lambda (captured env.Context) snd ]
+
 let private key (env: Env) (watch: Untils.Watch) (site: CsExpr) : CsExpr =
-    let cx = env.Context
-    let record = watch.Pattern.Record
-    let whole = cx.Fresh("whole", 0)
-
-    let keyed (keyType: CsType) (ofRecord: CsExpr) (ofPromise: CsExpr) =
-        Invoke(
-            Member(site, "WithKey"),
-            [ keyType ],
-            [ Lambda([ whole ], ofRecord); Lambda([ captured cx ], ofPromise) ]
-        )
-
-    match watch.Whole, watch.Key with
-    | Some e, _ -> keyed (cx.Type(TRecord record)) (Word whole) (translate env (TRecord record) e)
-    | None, [] -> site
-    | None, fields ->
-        keyed
-            (tupleOf cx (fields |> List.map (fun (f, _) -> f.Type)))
-            (Watches.combine (
-                fields
-                |> List.map (fun (f, _) -> Member(Word whole, cx.FieldName(record, f.Name)))
-            ))
-            (Watches.combine (fields |> List.map (fun (f, e) -> translate env f.Type e)))
+    match watch.Key with
+    | [] -> site
+    | pairs ->
+        let keyType = tupleOf env.Context (pairs |> List.map (fun (part, _) -> part.Type))
+        Invoke(Member(site, "WithKey"), [ keyType ], sides env pairs)
 
 let private bound (env: Env) (watch: Untils.Watch) (site: CsExpr) : CsExpr =
-    let cx = env.Context
-    let whole = cx.Fresh("whole", 0)
-
     match watch.Bound with
-    | Some(field, e) ->
-        let rank = Member(Word whole, cx.FieldName(watch.Pattern.Record, field.Name))
-        call site "WithBound" [ Lambda([ whole ], rank); Lambda([ captured cx ], translate env TInt e) ]
+    | Some pair -> call site "WithBound" (sides env [ pair ])
     | None -> site
 
 let private construction (cx: Context) (n: Node) (site: Watches.Site) : CsStatement =

@@ -7,18 +7,20 @@ open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 
+/// The name of the awaited statement's record in keys and bounds.
+[<Literal>]
+let AwaitedRecord = "#record"
+
 /// An UNTIL that reads no variable, and no name of the firing.
 type Watch =
     {
         Pattern: Pattern
         /// the names that the pattern reads instead, and what PUBLISH computes for each
         Captured: (string * Expr) list
-        /// the fields whose values are fixed: they index open promises
-        Key: (Binder * Expr) list
-        /// the whole record, if it is fixed
-        Whole: Expr option
-        /// an Int field with a lower bound: it orders open promises
-        Bound: (Binder * Expr) option
+        /// the parts of `AwaitedRecord` that the pattern fixes, with their values: they index open promises
+        Key: (Expr * Expr) list
+        /// an Int part with a lower bound: it orders open promises
+        Bound: (Expr * Expr) option
     }
 
 /// A PUBLISH with an UNTIL.
@@ -143,40 +145,68 @@ let private capture (node: Node) (inner: Set<string>) (p: Pattern) : Pattern * (
     let where = p.Where |> List.map (Rewrite.expr (rules Totality.total))
     { slots with Where = where }, List.ofSeq captured
 
-/// The field and its bound, in a condition such as `k.n >= e`.
-let private lowerBound (fields: Binder list) (p: Pattern) (isGiven: Expr -> bool) (e: Expr) : (Binder * Expr) option =
-    let bounded (field: Expr) (bound: Expr) =
-        match field.Node, p.Binder with
-        | Field({ Node = Local record }, name, _), Some binder when record = binder.Name && isGiven bound ->
-            Some(fields |> List.find (fun f -> f.Name = name), bound)
-        | _ -> None
+/// The pattern's record or a part of it, such as `k.w.ts`, in terms of `AwaitedRecord`.
+let rec private pathOf (p: Pattern) (e: Expr) : Expr option =
+    let within (whole: Expr) (select: Expr -> ExprNode) =
+        pathOf p whole |> Option.map (fun path -> { e with Node = select path })
 
     match e.Node with
-    | Binary((BinaryOp.GreaterEqual | BinaryOp.Greater), field, bound)
-    | Binary((BinaryOp.LessEqual | BinaryOp.Less), bound, field) -> bounded field bound
+    | Local name when p.Binder |> Option.exists (fun b -> b.Name = name) ->
+        Some
+            { e with
+                Node = Local AwaitedRecord
+                Type = TRecord p.Record
+            }
+    | Field(whole, name, index) -> within whole (fun path -> Field(path, name, index))
+    | TupleItem(whole, index) -> within whole (fun path -> TupleItem(path, index))
     | _ -> None
+
+/// What the record's constraints equate: the whole of it, or its fields.
+let private constraints (program: Program) (p: Pattern) : (Expr * Expr) list =
+    let fields = (program.Records |> List.find (fun r -> r.Name = p.Record)).Fields
+
+    let typed (t: Type) (form: ExprNode) : Expr =
+        { Node = form; Type = t; Span = p.Span }
+
+    let record = typed (TRecord p.Record) (Local AwaitedRecord)
+
+    let ofField (index: int, (field: Binder, value: FieldConstraint)) =
+        match value with
+        | Equals e -> Some(typed field.Type (Field(record, field.Name, index)), e)
+        | _ -> None
+
+    (p.Is |> List.map (fun e -> record, e))
+    @ (List.zip fields p.Fields |> List.indexed |> List.choose ofField)
+
+/// The two sides of an equality, in both orders.
+let private equalities (e: Expr) : (Expr * Expr) list =
+    match e.Node with
+    | Binary(BinaryOp.Equal, a, b) when a.Type = b.Type && not a.Type.IsTPart -> [ a, b; b, a ]
+    | _ -> []
+
+/// The larger and the smaller side of a comparison.
+let private inequalities (e: Expr) : (Expr * Expr) list =
+    match e.Node with
+    | Binary((BinaryOp.GreaterEqual | BinaryOp.Greater), larger, smaller)
+    | Binary((BinaryOp.LessEqual | BinaryOp.Less), smaller, larger) -> [ larger, smaller ]
+    | _ -> []
 
 let private watch (program: Program) (node: Node) (until: Pattern) : Watch =
     let inlined = inlineFunctions node until
     let inner = innerNames inlined
     let pattern, captured = capture node inner inlined
-    let isGiven = isIndependent node inner
-    let fields = (program.Records |> List.find (fun r -> r.Name = until.Record)).Fields
+    let isGiven = snd >> isIndependent node inner
 
-    let fixedValue (field: Binder, value: FieldConstraint) =
-        match value with
-        | Equals e when isGiven e -> Some(field, e)
-        | _ -> None
+    let ofWhere (sides: Expr -> (Expr * Expr) list) : (Expr * Expr) list =
+        pattern.Where
+        |> List.collect (Walk.conjuncts >> List.collect sides)
+        |> List.choose (fun (part, value) -> pathOf pattern part |> Option.map (fun path -> path, value))
 
     {
         Pattern = pattern
         Captured = captured
-        Key = List.zip fields pattern.Fields |> List.choose fixedValue
-        Whole = pattern.Is |> List.tryFind isGiven
-        Bound =
-            pattern.Where
-            |> List.collect Walk.conjuncts
-            |> List.tryPick (lowerBound fields pattern isGiven)
+        Key = constraints program pattern @ ofWhere equalities |> List.filter isGiven
+        Bound = ofWhere inequalities |> List.tryFind isGiven
     }
 
 /// A statement is tested once, when it arrives, so a condition that it has met must stay true.

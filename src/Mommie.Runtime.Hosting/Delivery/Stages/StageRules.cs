@@ -31,9 +31,9 @@ internal sealed class StageRules
         return types.Count == 0 ? null : types;
     }
 
-    /// <summary>Whether delivery to a receiver ends at UNTIL. It never does to a party that only attests.</summary>
+    /// <summary>Whether the line for a statement and a receiver ends with UNTIL.</summary>
     public bool EndsAtUntil(WireStatement statement, Principal receiver) =>
-        Of(statement.RecordType, receiver) is { Until: true } && statement.Verifiers.Contains(receiver);
+        Of(statement.RecordType, receiver) is { Until: true };
 
     /// <summary>The line for a statement; null if none matches.</summary>
     public PlanDissemination? Of(int recordType, Principal verifier)

@@ -73,7 +73,7 @@ internal sealed class Staging(
         }
     }
 
-    /// <summary>The UNTIL of a publication holds: its stages stop for the verifiers whose line ends there.</summary>
+    /// <summary>The UNTIL of a publication holds: its stages stop for the verifiers that are no longer promised it.</summary>
     public void Stop(Publication publication)
     {
         foreach (var each in staged.GetValueOrDefault(publication.StagedAs ?? "")?.ToArray() ?? [])
@@ -83,9 +83,7 @@ internal sealed class Staging(
                 continue;
             }
 
-            foreach (
-                var verifier in each.Left.Where(v => rules.EndsAtUntil(publication.Statement, v.Verifier)).ToList()
-            )
+            foreach (var verifier in each.Left.Where(v => !v.IsPromised(publication)).ToList())
             {
                 Remove(each, verifier);
                 settle(publication);

@@ -7,6 +7,9 @@ internal abstract class Promise(WireStatement statement)
 {
     internal WireStatement Statement => statement;
 
+    /// <summary>What it is charged against the quota of open promises.</summary>
+    internal long Bytes { get; set; }
+
     internal abstract IUntilSite Site { get; }
 
     /// <summary>Whether another promise of the same statement has the same UNTIL.</summary>

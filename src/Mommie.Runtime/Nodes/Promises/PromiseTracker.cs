@@ -60,16 +60,15 @@ internal sealed class PromiseTracker(NodeCore core, INodeHost host) : INodeHost
             return false;
         }
 
-        // An UNTIL need never hold, so promises have a quota. The host delivers an abandoned one to every verifier.
-        while (known is null && oldestFirst.First is { } oldest && bytes > core.Budgets.Limit)
-        {
-            var statement = oldest.Value[0].Statement;
-            Forget(statement);
-            host.ChangePromise(statement, PromiseChange.Abandoned);
-        }
-
         Add(promise);
         return true;
+    }
+
+    /// <summary>Charges a promise for a vote that it keeps.</summary>
+    internal void Charge(Promise promise, long size)
+    {
+        promise.Bytes += size;
+        bytes += size;
     }
 
     /// <summary>The UNTIL of a promise holds.</summary>
@@ -78,7 +77,7 @@ internal sealed class PromiseTracker(NodeCore core, INodeHost host) : INodeHost
         var promises = byStatement[promise.Statement].Value;
         if (promises.Count > 1)
         {
-            promise.Remove();
+            Remove(promise);
             promises.Remove(promise);
         }
         else
@@ -142,7 +141,19 @@ internal sealed class PromiseTracker(NodeCore core, INodeHost host) : INodeHost
             isCounted |= site.AwaitedType == statement.RecordType && site.Observe(statement);
         }
 
+        EnforceQuota();
         return isCounted;
+    }
+
+    // An UNTIL need never hold. The host delivers an abandoned statement to every verifier.
+    private void EnforceQuota()
+    {
+        while (bytes > core.Budgets.Limit && oldestFirst.First is { } oldest)
+        {
+            var statement = oldest.Value[0].Statement;
+            Forget(statement);
+            host.ChangePromise(statement, PromiseChange.Abandoned);
+        }
     }
 
     private void Add(Promise promise)
@@ -153,16 +164,21 @@ internal sealed class PromiseTracker(NodeCore core, INodeHost host) : INodeHost
         }
 
         entry.Value.Add(promise);
-        bytes += entry.Value.Count == 1 ? Budgets.Cost(promise.Statement) : 0;
+        Charge(promise, Budgets.Cost(promise.Statement));
+    }
+
+    private void Remove(Promise promise)
+    {
+        promise.Remove();
+        bytes -= promise.Bytes;
     }
 
     private void Forget(WireStatement statement)
     {
         if (byStatement.Remove(statement, out var entry))
         {
-            entry.Value.ForEach(promise => promise.Remove());
+            entry.Value.ForEach(Remove);
             oldestFirst.Remove(entry);
-            bytes -= Budgets.Cost(statement);
         }
     }
 }

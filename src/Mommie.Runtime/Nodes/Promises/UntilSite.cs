@@ -173,7 +173,7 @@ public sealed class UntilSite<TRecord, TCaptured> : IUntilSite
             var bytes = block.ToArray();
             if (TryDecode(bytes, isStored: true, out var record))
             {
-                promise.Votes.Add(new(issuer, partOf(record), bytes));
+                promise.Add(new(issuer, partOf(record), bytes));
             }
         }
 
@@ -345,6 +345,7 @@ public sealed class UntilSite<TRecord, TCaptured> : IUntilSite
             }
 
             Votes.Add(vote);
+            site.Tracker.Charge(this, vote.Bytes.Length);
             return agreeing;
         }
 
