@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Mommie.Api;
+using Mommie.Testing;
 using Xunit;
 using static Mommie.Cli.Tests.Verdicts.Verification;
 
@@ -18,6 +19,7 @@ public sealed class UntilVerdictTests
     [InlineData("C = {c1, c2}; INPUT ask AT MOST 0 FOR {c2};", 1)]
     public void It_warns_unless_a_PROPERTY_is_checked_with_a_second_call(string calls, int total)
     {
+        TestTier.Sample(calls, "C = {c1, c2};", "C = {c1, c2}; INPUT ask AT MOST 0 FOR {c2};");
         var report = Verify(Echo(calls), Deployment);
         var line = report.Deployments.Single().Until.Single();
         var check = line.Checks.Single();

@@ -1,4 +1,5 @@
 using Mommie.Runtime.Hosting.Connections;
+using Mommie.Testing;
 using Xunit;
 using static Mommie.Nodes.Tests.Until.UntilPrograms;
 
@@ -15,6 +16,7 @@ public sealed class UntilDeliveryTests
     [InlineData("preferred", 17)]
     public void Preferred_quorums_spare_the_fifth_server(string deployment, int messages)
     {
+        TestTier.Sample(deployment, "preferred");
         using var cluster = new UntilCluster(Masking, Spec($"Register/{deployment}.deploy"));
         cluster.Call("w1", "write(a)");
         cluster.Call("d1", "read()");
@@ -43,6 +45,7 @@ public sealed class UntilDeliveryTests
     [InlineData("preferred", 10)]
     public void A_cited_request_need_not_be_sent_to_every_replica(string deployment, int messages)
     {
+        TestTier.Sample(deployment, "preferred");
         using var cluster = new UntilCluster(Repaired, Spec($"PrimaryBackup/{deployment}.deploy"));
         cluster.Call("c1", "submit(a)");
         Assert.Equal(messages, cluster.Messages());
@@ -54,6 +57,7 @@ public sealed class UntilDeliveryTests
     [Fact]
     public void A_client_behind_a_relay_sends_one_message_while_a_backup_is_down()
     {
+        TestTier.SkipUnlessLong("proves a further deployment");
         using var cluster = new UntilCluster(Repaired, Spec("PrimaryBackup/forwarded.deploy"), absent: "r4");
         cluster.Call("c1", "submit(a)");
         cluster.Start("r4");
@@ -133,6 +137,7 @@ public sealed class UntilDeliveryTests
     [InlineData("W -> s3 : PULL 1s; UNTIL;")]
     public void Only_the_verifiers_of_the_line_are_skipped(string lines)
     {
+        TestTier.Sample(lines, "W -> s3 : UNTIL;");
         var deployment =
             $"[Principals] s1 : Server; s2 : Server; s3 : Server; s4 : Server;\n{Unicast}[Dissemination] {lines}";
         using var cluster = new UntilCluster(Notes, deployment, "s3", "s4");
@@ -150,6 +155,7 @@ public sealed class UntilDeliveryTests
     [Fact]
     public void A_verifier_that_also_attests_is_never_skipped()
     {
+        TestTier.SkipUnlessLong("proves a further deployment");
         var deployment = Spec("PrimaryBackup/matrix.deploy") + "[Dissemination] C -> R : UNTIL;";
         using var cluster = new UntilCluster(Repaired, deployment, absent: "r4");
         cluster.Call("c1", "submit(a)");
