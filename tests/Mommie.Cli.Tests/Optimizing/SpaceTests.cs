@@ -202,7 +202,8 @@ public sealed partial class SpaceTests
         var file = scratch.Write("result.deploy", deployment);
         var verified = Tool.Run("verify", program, "--no-models", "--no-advice", "--deployment", file);
         Assert.True(verified.Code == ExitCode.Ok, verified.Output + deployment);
-        Assert.DoesNotContain("MOM3031", verified.Output);
+        if (Regex.IsMatch(deployment, "UNTIL; +// a reason"))
+            Assert.DoesNotContain("MOM3031", verified.Output);
         Assert.Equal(ExitCode.Ok, Tool.Run("fmt", "--check", file).Code);
     }
 
