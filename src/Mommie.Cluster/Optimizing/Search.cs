@@ -27,6 +27,9 @@ internal sealed class Search(
 {
     // A smaller saving is within the noise of the prices, and not worth a line.
     private const double LeastSaving = 0.02;
+
+    // Stages make calls wait whenever a preferred node is down, which fault-free costs do not show.
+    private const double LeastSavingOfStages = 0.1;
     private const int MostSweeps = 3;
     private const int DigestBytes = 32;
 
@@ -123,13 +126,12 @@ internal sealed class Search(
         if (ReferenceEquals(trial, incumbent) || !IsEligible(trial))
             return false;
         var (mine, theirs) = (trial.Figures!, incumbent.Figures!);
+        var least = choices[index].Section == "Dissemination" ? LeastSavingOfStages : LeastSaving;
         var dropsLine = choices[index].Candidates[trial.Picks[index]].Value is null;
-        if (dropsLine ? mine.For(objective) <= theirs.For(objective) * (1 + (LeastSaving / 2)) : Saves(objective))
-            return true;
+        var limit = dropsLine ? 1 + (least / 2) : 1 - least;
         // Latency that comes free is taken.
-        return mine.For(objective) <= theirs.For(objective) && mine.Latency < theirs.Latency * 0.9;
-
-        bool Saves(Objective figure) => mine.For(figure) < theirs.For(figure) * (1 - LeastSaving);
+        return mine.For(objective) <= theirs.For(objective) * limit
+            || (mine.For(objective) <= theirs.For(objective) && mine.Latency < theirs.Latency * 0.8);
     }
 
     private bool CanMatter(OpenChoice choice, OpenCandidate candidate, OpenCandidate incumbent, Usage usage)

@@ -90,7 +90,7 @@ internal sealed class MeteredNode : INetwork, IDisposable
         var (counters, before) = (Node.Counters, charged);
         var traffic = counters.Traffic;
         charged = (
-            counters.Received + Node.Core.Counters.Firings,
+            counters.Received + traffic.MessagesReceived + Node.Core.Counters.Firings,
             traffic.MessagesSent,
             traffic.BytesSent,
             traffic.BytesReceived

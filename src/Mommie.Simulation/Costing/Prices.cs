@@ -11,7 +11,7 @@ internal sealed record TokenPrice(double Seal, double Open, int Bytes);
 /// <param name="Message">One write to a socket, with the read that it wakes.</param>
 /// <param name="Byte">One more byte of a message, at both ends together.</param>
 /// <param name="HashedByte">One byte of SHA-256.</param>
-/// <param name="Step">One firing or one received statement, without tokens and sockets.</param>
+/// <param name="Step">One firing, or one statement or message received, without tokens and sockets.</param>
 /// <param name="Cores">How many processes run at once.</param>
 internal sealed record Prices(
     IReadOnlyDictionary<string, TokenPrice> Tokens,

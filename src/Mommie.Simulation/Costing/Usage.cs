@@ -9,7 +9,7 @@ internal sealed class Usage
     /// <summary>Microseconds of CPU time, at the run's prices.</summary>
     internal double Cpu { get; set; }
 
-    /// <summary>Firings and received statements.</summary>
+    /// <summary>Firings, and statements and messages received.</summary>
     internal long Steps { get; set; }
 
     /// <summary>Frames with statements, as <c>run</c> counts them.</summary>
