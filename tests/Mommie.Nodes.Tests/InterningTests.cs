@@ -1,5 +1,6 @@
 using Mommie.Runtime;
 using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Wire.Chunks;
 using Xunit;
 
 namespace Mommie.Nodes.Tests;
@@ -18,6 +19,9 @@ public sealed class InterningTests
         RECORD Ask { Int n; String text; }
         RECORD Order { Ask ask; Int slot; }
         RECORD Vote { Int n; }
+        TYPE Blob;
+        RECORD Upload { Blob blob; }
+        RECORD Batch { SEQ<Upload> uploads; }
         RECORD Bag { SET<Int> items; }
         NODE Client IN C {
           INPUT go();
@@ -32,10 +36,12 @@ public sealed class InterningTests
           INPUT forget(Client c, Int n);
           INPUT vote(Int n);
           INPUT bag();
+          INPUT upload(Upload u);
           OUTPUT agreed(Int n);
           TRANSITION Forget ON forget(c, n) @@{ RETIRE [c, ME, NOONE] Vote(n); @@}
           TRANSITION Cast ON vote(n) @@{ PUBLISH [ME, S, NOONE] Vote(n); @@}
           TRANSITION Fill ON bag() @@{ PUBLISH [ME, S, NOONE] Bag({ 2, 1 }); @@}
+          TRANSITION Send ON upload(u) @@{ PUBLISH [ME, C, NOONE] u; @@}
           TRANSITION Empty WHEN [_, ME, NOONE] Bag b WHERE b.items == {} @@{ EMIT agreed(0); @@}
           TRANSITION Count WHEN [C >= 24, ME, NOONE] Vote v @@{ EMIT agreed(v.n); @@}
           TRANSITION Relay WHEN [_, ME, NOONE] Order o ANDWHEN [_, ME, NOONE] Ask {{ o.ask; }}
@@ -58,6 +64,28 @@ public sealed class InterningTests
             [Bytes("""Order(Ask(2, "a long request"), 7)"""), Bytes("""Order(Ask(1, "a long request"), 7)""")],
             node.Published.Select(statement => statement.Record.ToArray())
         );
+    }
+
+    // A statement marks a value of a chunked type as inline; a logged call does not.
+    [Fact]
+    public void A_call_is_logged_in_its_own_encoding_although_its_argument_was_published()
+    {
+        var setting = new NodeSetting
+        {
+            Principals = Program.Setting.Principals,
+            Members = Program.Setting.Members,
+            Constants = Program.Setting.Constants,
+            Durations = Program.Setting.Durations,
+            Chunks = new ChunkStore(["Blob"]),
+        };
+        var core = Program.Program.Create(setting, new("s1"), null, node);
+        core.Start(TimeSpan.Zero);
+        var call = core.Parse("upload(Upload(averylongname))", out _)!;
+        var before = core.Encode(call).ToArray();
+        core.Call(call);
+        core.Run();
+        Assert.Single(node.Published);
+        Assert.Equal(before, core.Encode(call).ToArray());
     }
 
     [Fact]

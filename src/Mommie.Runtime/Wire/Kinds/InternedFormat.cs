@@ -11,7 +11,11 @@ internal sealed class InternedFormat<T>(int recordType, Format<T> plain) : Forma
 {
     public override void Write(WireWriter writer, T value)
     {
-        if (writer.Interned is { } interned && interned.EncodingOf(recordType, value) is { IsEmpty: false } bytes)
+        // A logged call encodes chunked values differently from a statement.
+        if (
+            writer is { Interned: { } interned, InlinesValues: false }
+            && interned.EncodingOf(recordType, value) is { IsEmpty: false } bytes
+        )
         {
             writer.WriteBytes(bytes);
         }
