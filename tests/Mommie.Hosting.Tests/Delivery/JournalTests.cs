@@ -70,7 +70,8 @@ public sealed class JournalTests : IAsyncDisposable
             limits,
             other => new(cluster.Plan, types, Me, other),
             new(cluster.Plan, types, null!, limits),
-            new(notary)
+            new(notary),
+            new(cluster.Plan, types, Me)
         );
     }
 }
