@@ -123,7 +123,8 @@ public sealed class NameCollisionTests
                 )
                 .Concat(["Clone", "Deconstruct", "EqualityContract", "PrintMembers"])
                 .Where(name => Regex.IsMatch(name, "^[A-Za-z]+[a-z][0-9]?$"))
-                .Except([.. Identifiers(Template), "Bool", "String"]),
+                // The last two name the namespaces of this test.
+                .Except([.. Identifiers(Template), "Bool", "String", "ByHand", "Asserts"]),
         ];
 
     private static EmitReport[] Emissions(string text)
