@@ -2,7 +2,8 @@
 """Compares what `mommie optimize` makes of `* -> * : ?` with the deployments in specs/ (docs/optimizing.md).
 
 Exits with 1 if a choice has less than 0.9 of the best committed deployment's throughput, if the one for Pbft with
-64 clients has less than twice that of `mixed`, or if a search takes more than two minutes.
+64 clients has less than twice that of `mixed`, or if a search takes more than two minutes. Deployments marked *
+assume more than `optimize` may, and do not count. It needs an idle machine.
 """
 import argparse
 import json
@@ -18,6 +19,8 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parent.parent
 TOLERANCE = 0.9
 LONGEST_SEARCH = 120
+# Shown, but not held against a choice: MATRIX trusts the replicas, and `verify` warns about the others' UNTIL.
+ASSUME_MORE = {"matrix", "preferred", "forwarded"}
 # Each program's deployments without a trusted party, a group key or a channel. The first gives constants and timeouts.
 PROGRAMS = {
     "Pbft": ("Pbft", ["mixed", "signatures", "relayed", "flooded", "matrix"]),
@@ -85,9 +88,10 @@ def race(program: Path, deployments: list[Path], clients: int, options: argparse
     throughput = {d.stem: statistics.median(t for t, _ in figures) for d, figures in runs.items()}
     for deployment, figures in runs.items():
         cpu = statistics.median(c for _, c in figures)
-        print(f"  {deployment.stem:14}{throughput[deployment.stem]:9,.0f} requests/s{cpu:9,.0f} us of CPU per request")
+        name = deployment.stem + ("*" if deployment.stem in ASSUME_MORE else "")
+        print(f"  {name:14}{throughput[deployment.stem]:9,.0f} requests/s{cpu:9,.0f} us of CPU per request")
     own = throughput.pop("optimized")
-    best = max(throughput, key=throughput.get)
+    best = max(throughput.keys() - ASSUME_MORE, key=throughput.get)
     print(f"  {own / max(throughput[best], 1):.2f}x {best}", flush=True)
     doubles = (program.stem, clients) != ("Pbft", 64) or own >= 2 * throughput["mixed"]
     return own > 0 and own >= TOLERANCE * throughput[best] and doubles
