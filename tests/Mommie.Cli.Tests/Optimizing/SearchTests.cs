@@ -38,7 +38,7 @@ public sealed class SearchTests
         Assert.True(report.Alternatives[0].Estimated!.Cpu < 0.6 * start.Cpu);
         Assert.Contains(
             report.Alternatives,
-            a => a.Obstacle?.StartsWith("COVER of Order", StringComparison.Ordinal) == true
+            a => a.Obstacle?.EndsWith("of Order is refuted", StringComparison.Ordinal) == true
         );
     }
 

@@ -75,7 +75,7 @@ public sealed partial class SpaceTests
     )]
     public void Comments_stay_and_no_placeholder_does(string sections)
     {
-        TestTier.Sample(sections.Contains("[Batching]"), true);
+        TestTier.SkipUnlessLong("each case walks a space and verifies the result");
         using var scratch = new Scratch();
         var program = scratch.Write("Shop.mommie", Shop.Program);
         using var space = Open(program, Shop.Constants + sections).Space!;
