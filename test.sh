@@ -224,7 +224,7 @@ main() {
 
     # Quick tests and their child processes exit before these features pay off. The long tier keeps users' defaults.
     [ "${MOMMIE_LONG:-}" = 1 ] ||
-        export DOTNET_TieredPGO=0 DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_EnableWriteXorExecute=0
+        export DOTNET_TieredPGO=0 DOTNET_TC_QuickJit=1 DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_EnableWriteXorExecute=0
 
     if [ -z "$only" ] && [ "${MOMMIE_LONG:-}" != 1 ]; then
         projects=$(grep -E "$waiting_projects" <<<"$projects"; grep -vE "$waiting_projects" <<<"$projects")

@@ -266,8 +266,9 @@ def make_pbft_keys(directory: Path, replicas: int, principals: int) -> Path:
 def start_pbft(space: Workspace, options: argparse.Namespace, replicas: int, log_mode: str) -> DrivenSystem:
     # A client object uses four principals by default, and the last one is the operator's.
     keys = make_pbft_keys(space.directory(), replicas, max(options.clients, 4) + 1)
-    # As in the service template; the project keeps profile-guided optimisation for its other benchmarks.
-    member = ["env", "DOTNET_TieredPGO=0", *built(options, "tests/Mommie.Benchmarks"), "member", "service", str(keys)]
+    # As in the service template; the project keeps the JIT's defaults for its other benchmarks.
+    jit = ["env", "DOTNET_TieredPGO=0", "DOTNET_TC_QuickJit=0"]
+    member = [*jit, *built(options, "tests/Mommie.Benchmarks"), "member", "service", str(keys)]
     log = "log" if log_mode == "group" else "none"
     processes = [space.driver([*member, f"r{i + 1}", log]) for i in range(replicas)]
     for process in processes:

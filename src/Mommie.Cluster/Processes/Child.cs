@@ -50,8 +50,9 @@ internal sealed class Child : IAsyncDisposable
         // The tool collects with all processors, as one process: many that do so would take turns.
         start.Environment["DOTNET_gcServer"] = "0";
 
-        // Profile-guided optimisation compiles hot methods twice, on cores that all the processes share.
+        // By default the JIT compiles hot methods three times, on cores that all the processes share.
         start.Environment.TryAdd("DOTNET_TieredPGO", "0");
+        start.Environment.TryAdd("DOTNET_TC_QuickJit", "0");
         try
         {
             process = Process.Start(start)!;
