@@ -22,7 +22,7 @@ internal sealed class Monitor(LocalCluster cluster) : IDisposable
         clock.Start();
         await LookAsync(withClients: true).WaitAsync(Patience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         foreach (var process in watched.Values)
-            (process.Before, process.CpuBefore) = (process.Counts, process.Cpu);
+            (process.Before, process.CpuBefore, process.JitBefore) = (process.Counts, process.Cpu, process.Jit);
         watching = WatchAsync();
     }
 
@@ -45,7 +45,7 @@ internal sealed class Monitor(LocalCluster cluster) : IDisposable
 
         return new([.. watched.Select(w => new ProcessMemory(w.Key.Principals, w.Value.Memory))], counts)
         {
-            CpuTime = TimeSpan.FromTicks(watched.Values.Sum(w => (w.Cpu - w.CpuBefore).Ticks)),
+            CpuTime = TimeSpan.FromTicks(watched.Values.Sum(w => w.WorkTicks)),
         };
     }
 
@@ -95,6 +95,7 @@ internal sealed class Monitor(LocalCluster cluster) : IDisposable
         await process.Asked;
         var answer = await child.AskAsync(new CountOrder());
         (process.Counts, process.Cpu) = (answer.Counts ?? process.Counts, answer.CpuTime ?? process.Cpu);
+        process.Jit = answer.JitTime ?? process.Jit;
     }
 
     private sealed class Watched
@@ -109,6 +110,13 @@ internal sealed class Monitor(LocalCluster cluster) : IDisposable
 
         internal TimeSpan Cpu { get; set; }
 
+        internal TimeSpan JitBefore { get; set; }
+
+        internal TimeSpan Jit { get; set; }
+
+        // JIT time is wall time, which a busy machine inflates.
+        internal long WorkTicks => Math.Max((Cpu - CpuBefore - (Jit - JitBefore)).Ticks, (Cpu - CpuBefore).Ticks / 3);
+
         internal Task Asked { get; set; } = Task.CompletedTask;
 
         internal void Thin() => Memory = [.. Memory.Where((_, i) => i % 2 == 0)];
@@ -120,7 +128,7 @@ internal sealed class Monitor(LocalCluster cluster) : IDisposable
 /// <param name="Counts">What each principal has counted.</param>
 internal sealed record Observations(IReadOnlyList<ProcessMemory> Memory, IReadOnlyDictionary<string, Counts> Counts)
 {
-    /// <summary>The CPU time of all processes.</summary>
+    /// <summary>The CPU time of all processes, without the JIT compilation that dominates a short run.</summary>
     internal TimeSpan CpuTime { get; init; }
 }
 

@@ -118,6 +118,9 @@ internal sealed record Answer(long To) : Message
     /// <summary>The CPU time that the process had used when it counted.</summary>
     public TimeSpan? CpuTime { get; init; }
 
+    /// <summary>The time that its JIT compiler had taken by then.</summary>
+    public TimeSpan? JitTime { get; init; }
+
     /// <summary>What the process holds.</summary>
     public Footprint? Footprint { get; init; }
 }

@@ -137,7 +137,12 @@ internal sealed class NodeProcess : IDisposable
                     blockades[principal].Block(others.Select(o => new Principal(o)));
                 return new(order.Id);
             case CountOrder:
-                return new(order.Id) { Counts = meters.Read(), CpuTime = Environment.CpuUsage.TotalTime };
+                return new(order.Id)
+                {
+                    Counts = meters.Read(),
+                    CpuTime = Environment.CpuUsage.TotalTime,
+                    JitTime = System.Runtime.JitInfo.GetCompilationTime(),
+                };
             case FootprintOrder:
                 return new(order.Id) { Footprint = footprint?.Invoke() };
             case LoadOrder when load is not null:
