@@ -176,6 +176,7 @@ let emit (program: Program) (models: string list) (sourceFile: string) : Result<
                 Longest = longest
                 Deepest = deepest
                 Demands = HashSet<string>()
+                Candidates = List<Mommie.Core.Tla.Tree.Definition>()
                 Changing = HashSet<string>()
                 Problems = List<Diagnostic>()
             }

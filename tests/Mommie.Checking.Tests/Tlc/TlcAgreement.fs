@@ -75,14 +75,19 @@ let private agree (path: string) (program: Program) (model: string) =
             | Some a, Some b -> Expect.equal b.Trace.Steps.Length a.Trace.Steps.Length "length of the run"
             | _ -> ()
 
-/// TLC lists the lies about view changes one by one, which takes it too long here.
-let private outgrown (path: string) = path.Contains "Pbft"
+/// TLC searches several hundred states of PBFT a second, so only its smallest MODELs are compared.
+let private isAffordable (path: string) (model: Model) : bool =
+    match string (Path.GetFileNameWithoutExtension path) with
+    | "Pbft" -> model.Name = "normal"
+    | "PbftSmallQuorum"
+    | "PbftUnboundPrimary" -> Tier.isLong
+    | name -> not (name.Contains "Pbft")
 
 let private cases directory =
     TlaEmission.programsIn directory
-    |> List.filter (fst >> outgrown >> not)
     |> List.collect (fun (path, program) ->
         program.Models
+        |> List.filter (isAffordable path)
         |> List.map (fun m -> test $"{Path.GetFileNameWithoutExtension path} {m.Name}" { agree path program m.Name }))
 
 [<Tests>]

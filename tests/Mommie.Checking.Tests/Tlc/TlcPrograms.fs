@@ -142,6 +142,13 @@ let private services: Corpus =
         Features = ServiceGenerator.features
     }
 
+/// Lies about records with collections. The patterns only read what is available, so there is no intake.
+let private lying: Corpus =
+    {
+        Draw = drawn (fun _ _ -> 0) LyingGenerator.generate 0 (fun _ -> true)
+        Features = []
+    }
+
 /// The names of the features that a program has and uses.
 let private featuresOf (corpus: Corpus) (drawn: Drawn) =
     // Those that fail are used, too.
@@ -337,6 +344,10 @@ let tests =
                 if programs >= 16 then
                     Expect.isGreaterThan violated 0 "some are violated"
                     Expect.isLessThan violated programs "some hold"
+            }
+
+            test "they agree on lies that are built field by field" {
+                compare lying "lying" (Tier.pick 12 500) |> ignore
             }
 
             test "they agree where something has no value" { compare failing "failing" (Tier.pick 6 600) |> ignore }

@@ -69,7 +69,12 @@ let rec expr (s: Scope) (e: MExpr) : Expr =
     | Always a -> Prefix("[]", sub a)
     | Eventually a -> Prefix("<>", sub a)
     | LeadsTo(a, b) -> Infix("~>", sub a, sub b)
-    | ExprNode.Field(r, name, _) -> Field(sub r, field name)
+    | ExprNode.Field(r, name, _) ->
+        match r.Node, sub r with
+        // A lie under construction is a record of names, of which only some are bound yet.
+        | ExprNode.Local _, Record fields when List.forall (snd >> isAtomic) fields ->
+            fields |> List.find (fun (f, _) -> f = field name) |> snd
+        | _, record -> Field(record, field name)
     | TupleItem(t, n) -> At(sub t, Int(int64 n))
     | MapAt(m, k) -> At(sub m, sub k)
     | SeqAt(sequence, i) -> At(sub sequence, plusOne i (sub i))

@@ -86,6 +86,20 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
     let showAnything () =
         shown s m.Source p.Record p.Verifier (if recordFirst then None else auditors) None
 
+    /// The records of one issuer that have to be tried, where it matches alone.
+    let tried (issuer: Expr) : Expr =
+        let exposed =
+            fields
+            |> List.filter (fun (i, (_, f)) -> p.Binder.IsSome || f.IsMultivalentBind || m.LaterFields.Contains i)
+
+        let request: Candidates.Request =
+            {
+                Agreed = Map.empty
+                Exposed = exposed |> List.map fst |> Set.ofList
+            }
+
+        Candidates.candidates expr s m p request issuer (show (Some issuer))
+
     let later i = m.LaterFields.Contains i
 
     let multivalent =
@@ -207,7 +221,7 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
                 let take, x = takeRecord showAnything
                 take @ [ Guard(isIn x (show (Some issuer))) ] @ guards (byIssuer x issuer), x
             | None ->
-                let take, x = takeRecord (fun () -> show (Some issuer))
+                let take, x = takeRecord (fun () -> tried issuer)
                 take @ guards (byIssuer x issuer), x
 
     let withUses issuer (clauses, x) =
@@ -262,7 +276,14 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
             Uses = []
         }
     | AnyIssuer when not m.Track && not (List.exists mentionsIssuer p.Where) ->
-        let take, x = takeRecord showAnything
+        let ofAnyone () =
+            if Candidates.areBuilt em m p then
+                let i = em.Names.Fresh "by"
+                Prefix("UNION", Image(tried (Name i), [ bound i (principals em) ]))
+            else
+                showAnything ()
+
+        let take, x = takeRecord ofAnyone
 
         let checks =
             (if given.IsSome || recordFirst then

@@ -74,9 +74,19 @@ let quorum
 
     let i = em.Names.Fresh "by"
 
+    /// the records of the issuer `i` that have to be tried
+    let tried (agreed: (int * Expr) list) (exposed: int list) : Expr =
+        let request: Candidates.Request =
+            {
+                Agreed = Map.ofList agreed
+                Exposed = Set.ofList exposed
+            }
+
+        Candidates.candidates expr s m p request (Name i) (show (Some(Name i)))
+
     if not multivalent then
         let take, x =
-            takeRecord (fun () -> Prefix("UNION", Image(show (Some(Name i)), [ bound i everyone ])))
+            takeRecord (fun () -> Prefix("UNION", Image(tried [] (List.map fst fields), [ bound i everyone ])))
 
         let issuers =
             Filter(bound i members, conj (isIn x (show (Some(Name i))) :: byIssuer x (Name i)))
@@ -133,8 +143,8 @@ let quorum
 
         let free = univalent |> List.filter (fun (index, (_, f)) -> isFree index f)
 
-        let own issuer =
-            Filter(bound recName (show (Some issuer)), conj (equalities r @ byIssuer r issuer))
+        let own () =
+            Filter(bound recName (tried [] (List.map fst univalent)), conj (equalities r @ byIssuer r (Name i)))
             |> simplerFilter
 
         let take, part =
@@ -167,24 +177,28 @@ let quorum
                 [
                     Bind(
                         partName,
-                        Image(
-                            projection,
-                            [ bound recName (Prefix("UNION", Image(own (Name i), [ bound i everyone ]))) ]
-                        )
+                        Image(projection, [ bound recName (Prefix("UNION", Image(own (), [ bound i everyone ]))) ])
                     )
                 ],
                 Name partName
 
-        /// the records of an issuer that agree with the part
-        let agreeing issuer =
+        /// the records of the issuer `i` that agree with the part
+        let agreeing =
             let same =
                 free
                 |> List.map (fun (_, (d: Binder, _)) -> equal (Field(r, field d.Name)) (Field(part, field d.Name)))
 
-            Filter(bound recName (show (Some issuer)), conj (equalities r @ same @ byIssuer r issuer))
+            let agreed =
+                free
+                |> List.map (fun (index, (d: Binder, _)) -> index, Field(part, field d.Name))
+
+            let exposed =
+                fields |> List.filter (fun (_, (_, f)) -> f.IsMultivalentBind) |> List.map fst
+
+            Filter(bound recName (tried agreed exposed), conj (equalities r @ same @ byIssuer r (Name i)))
             |> simplerFilter
 
-        let issuers = Filter(bound i members, Infix("#", agreeing (Name i), Set []))
+        let issuers = Filter(bound i members, Infix("#", agreeing, Set []))
 
         let maps =
             fields
@@ -212,8 +226,7 @@ let quorum
                 let used = em.Names.Fresh "used"
                 let stm = em.Names.Fresh "stm"
 
-                let each =
-                    Prefix("UNION", Image(usedOne (Name i) r, [ bound recName (agreeing (Name i)) ]))
+                let each = Prefix("UNION", Image(usedOne (Name i) r, [ bound recName agreeing ]))
 
                 ignore stm
 
@@ -235,15 +248,12 @@ let quorum
                 let clauses =
                     match maps with
                     | [] -> []
-                    | [ name, f ] ->
-                        [
-                            Bind(name, product (Image(Field(r, f), [ bound recName (agreeing (Name i)) ])))
-                        ]
+                    | [ name, f ] -> [ Bind(name, product (Image(Field(r, f), [ bound recName agreeing ]))) ]
                     | many ->
                         let records = em.Names.Fresh "said"
                         let projection = Record(many |> List.map (fun (_, f) -> f, Field(r, f)))
 
-                        Bind(records, product (Image(projection, [ bound recName (agreeing (Name i)) ])))
+                        Bind(records, product (Image(projection, [ bound recName agreeing ])))
                         :: (many
                             |> List.map (fun (name, f) ->
                                 Define(name, Function([ bound i (Name q) ], Field(At(Name records, Name i), f)))))

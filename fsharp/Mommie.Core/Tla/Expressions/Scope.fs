@@ -27,6 +27,8 @@ type Emission =
         Deepest: int
         /// generated operators asked for so far, by key; those that are asked for are defined
         Demands: HashSet<string>
+        /// the operators for the records that patterns try, by the number in their key
+        Candidates: List<Definition>
         /// the names of the module that depend on the state, once it is laid out
         Changing: HashSet<string>
         /// what could not be said in TLA+

@@ -150,6 +150,21 @@ let mostCalls (e: Emission) (role: string) (input: string) (self: Expr) : Expr =
 let mayLie (e: Emission) (record: string) =
     e.Names.Global("may lie " + record, "MayLie" + legal record)
 
+/// The records of a set that LIES admits, and all that honest issuers have published.
+let liesAmong (e: Emission) (record: string) (records: Expr) : Expr =
+    let restricted =
+        if e.Restricted.Contains record then
+            let x = e.Names.Fresh "lie"
+            Filter(bound x records, Apply(mayLie e record, [ Name x ]))
+        else
+            records
+
+    match published e record with
+    | Some statements ->
+        let stm = e.Names.Fresh "stm"
+        union restricted (Image(Field(Name stm, "rec"), [ bound stm statements ]))
+    | None -> restricted
+
 /// The definition that a demand `lies X in ...` or `inputs X in ...` asks for.
 let recordDefinition (e: Emission) (whose: Whose) (record: string) (around: string list) (name: string) : Definition =
     let declared = recordOf e.Program record
@@ -163,19 +178,7 @@ let recordDefinition (e: Emission) (whose: Whose) (record: string) (around: stri
                 |> List.map (fun f -> field f.Name, ofType e whose (record :: around) f.Type)
             )
 
-    let restricted =
-        if whose = Liars && e.Restricted.Contains record then
-            let x = e.Names.Fresh "lie"
-            Filter(bound x all, Apply(mayLie e record, [ Name x ]))
-        else
-            all
-
-    let body =
-        match whose, published e record with
-        | Liars, Some statements ->
-            let stm = e.Names.Fresh "stm"
-            union restricted (Image(Field(Name stm, "rec"), [ bound stm statements ]))
-        | _ -> restricted
+    let body = if whose = Liars then liesAmong e record all else all
 
     { define name [] body with
         Source = Some $"{e.File}:{declared.Span.StartLine}"

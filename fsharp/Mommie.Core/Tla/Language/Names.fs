@@ -124,6 +124,9 @@ type Names private (taken: HashSet<string>, globals: Dictionary<string, string>)
             globals[key] <- name
             name
 
+    /// Whether `Global` has handed out the name.
+    member _.IsGlobal(name: string) : bool = globals.ContainsValue name
+
     /// The name of a model value, which TLC can compare with every other.
     member names.Value(key: string, preferred: string) =
         match globals.TryGetValue key with

@@ -263,6 +263,12 @@ let rec free (e: Expr) : Set<string> =
     parts e
     |> List.fold (fun names (bounds, part) -> Set.union names (free part - Set.ofList bounds)) here
 
+/// The identifiers that are bound somewhere inside the expression.
+let rec boundNames (e: Expr) : Set<string> =
+    parts e
+    |> List.map (fun (names, part) -> Set.ofList names + boundNames part)
+    |> Set.unionMany
+
 /// Whether the expression uses the name freely.
 let uses name e = Set.contains name (free e)
 

@@ -214,6 +214,30 @@ let private giveDemanded
     | "crash" -> giveCrashes base' e plan values key
     | _ -> ()
 
+/// The conjuncts of LIES on single fields, where the module builds lies field by field.
+let private giveFieldLies
+    (e: Emission)
+    (plan: Plan.Plan)
+    (values: ConstantValues)
+    (record: Mommie.Core.Model.Tree.Record)
+    : unit =
+    let all = LieRestrictions.conjuncts plan.Program [ plan.Model ] record.Name
+
+    for index, name in LieRestrictions.demandedFields e record do
+        let x = e.Names.Fresh "value"
+
+        let translated (c: LieRestrictions.Conjunct) : Expr =
+            let lie = Record [ field name, Name x ]
+
+            expr
+                { outside e with
+                    Locals = Map.ofList [ c.Binder, lie ]
+                }
+                c.Condition
+
+        let conditions = LieRestrictions.onField index all |> List.map translated
+        give e values (LieRestrictions.mayLieIn e record.Name name) [ x ] (conj conditions) []
+
 /// The restrictions written with LIES.
 let private giveLies (base': Emission) (e: Emission) (plan: Plan.Plan) (values: ConstantValues) : unit =
     for r in plan.Program.Records do
@@ -238,6 +262,8 @@ let private giveLies (base': Emission) (e: Emission) (plan: Plan.Plan) (values: 
                         l.Conditions |> List.map (expr place))
 
                 give e values operator [ x ] (conj conditions) [ $"LIES {r.Name}" ]
+
+            giveFieldLies e plan values r
 
 /// The values of all constants. `atomNames`: the MODEL's principals and opaque values.
 let assign (base': Emission) (e: Emission) (plan: Plan.Plan) (atomNames: string list) : ConstantValues =

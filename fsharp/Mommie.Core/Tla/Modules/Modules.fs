@@ -127,7 +127,13 @@ let private programConstants (e: Emission) : Declared list =
 let private lieConstants (e: Emission) : Declared list =
     e.Program.Records
     |> List.filter (fun r -> e.Restricted.Contains r.Name && e.Demands.Contains $"lies {r.Name} in ")
-    |> List.map (fun r -> declared (mayLie e r.Name) 1 ("LIES " + r.Name))
+    |> List.collect (fun r ->
+        [
+            declared (mayLie e r.Name) 1 ("LIES " + r.Name)
+
+            for _, name in LieRestrictions.demandedFields e r do
+                declared (LieRestrictions.mayLieIn e r.Name name) 1 $"LIES {r.Name}: the conditions on {name} alone"
+        ])
 
 /// The sections before Init: the generated operators by topic, with the program's own `values` and `externs`.
 let private operatorSections
@@ -148,6 +154,7 @@ let private operatorSections
                 "min"
                 "max"
                 "the"
+                "any"
                 "positive"
                 "quotient"
                 "remainder"
@@ -178,12 +185,13 @@ let private operatorSections
                 "sure"
             ]
 
+    let candidates = group [ "candidates" ]
     let answered = group [ "answered" ]
 
     section "Values." (operators @ values)
     @ section "Principals and faults." who
     @ section "What inputs and liars range over." said
-    @ section "What is available, and what is held." pool
+    @ section "What is available, and what is held." (pool @ candidates)
     @ section "The application." ((externs |> List.map Unit.Define) @ answered)
 
 /// Records which definitions depend on the variables `all`, and makes TLC check the invariants in every state.

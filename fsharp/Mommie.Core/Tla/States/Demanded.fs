@@ -32,6 +32,7 @@ let private ranges (e: Emission) (l: Letters) (key: string) (words: string array
             else
                 []
         )
+    | "candidates" -> Some e.Candidates[int words[1]]
     | "values" ->
         opaqueDefinition e words[1] name
         |> commented [ $"The values of {words[1]} that a liar can name." ]

@@ -78,6 +78,14 @@ let values (e: Emission) (l: Letters) (words: string array) : Definition option 
                 Apply("Assert", [ Bool false; Tuple [ String "CHOOSE: not exactly one member"; Name s ] ])
             ))
         |> commented [ "The one member of S; none or several is an error." ]
+    | "any" ->
+        let some = Set [ Choose(bound x (Name s), Bool true) ]
+
+        define name [ s ] (If(Exists([ bound x (Name s) ], Bool true), some, Set []))
+        |> commented
+            [
+                "One member of S, if it has any: it represents all in a field that nothing reads."
+            ]
     | "positive" ->
         define
             name

@@ -1,0 +1,54 @@
+/// LIES conditions split by field, so that a field can be filtered before the record is complete.
+module internal Mommie.Core.Tla.LieRestrictions
+
+open Mommie.Core.Model
+open Mommie.Core.Model.Tree
+open Mommie.Core.Tla.Names
+open Mommie.Core.Tla.Scope
+
+/// A conjunct of a LIES condition.
+type Conjunct =
+    {
+        /// the name of the record in it
+        Binder: string
+        Condition: Expr
+        /// the indices of the fields that it reads
+        Reads: int list
+        /// It reads one field and cannot fail, so it can be evaluated on that field at any time.
+        IsSeparable: bool
+    }
+
+/// The conjuncts by which the MODELs restrict lies of a record type.
+let conjuncts (program: Program) (models: Model list) (record: string) : Conjunct list =
+    let indices = [ 0 .. (recordOf program record).Fields.Length - 1 ]
+
+    [
+        for restriction in models |> List.collect _.Lies |> List.filter (fun l -> l.Record = record) do
+            for condition in List.collect Walk.conjuncts restriction.Conditions do
+                let mask = Walk.fieldsRead restriction.Binder.Name condition
+                let reads = indices |> List.filter (fun i -> (mask >>> i) &&& 1L = 1L)
+
+                {
+                    Binder = restriction.Binder.Name
+                    Condition = condition
+                    Reads = reads
+                    IsSeparable = mask <> -1L && reads.Length = 1 && not (Evaluated.mayFail program condition)
+                }
+    ]
+
+/// The separable conjuncts on one field.
+let onField (index: int) (all: Conjunct list) : Conjunct list =
+    all |> List.filter (fun c -> c.IsSeparable && c.Reads = [ index ])
+
+let private key (record: string) (name: string) : string = $"may {record} {name}"
+
+/// The constant operator by which a MODEL gives its separable conjuncts on a field. It is now demanded.
+let mayLieIn (e: Emission) (record: string) (name: string) : string =
+    e.Demand(key record name, $"MayLie{legal record}_{legal name}")
+
+/// The fields of a record type whose operators are demanded, with their indices.
+let demandedFields (e: Emission) (record: Record) : (int * string) list =
+    record.Fields
+    |> List.map _.Name
+    |> List.indexed
+    |> List.filter (fun (_, name) -> e.Demands.Contains(key record.Name name))
