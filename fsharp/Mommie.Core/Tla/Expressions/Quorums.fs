@@ -198,7 +198,15 @@ let quorum
             Filter(bound recName (tried agreed exposed), conj (equalities r @ same @ byIssuer r (Name i)))
             |> simplerFilter
 
-        let issuers = Filter(bound i members, Infix("#", agreeing, Set []))
+        let matches = Infix("#", agreeing, Set [])
+        let issuers = Filter(bound i members, matches)
+
+        // With no part to choose, lies would be built even though no honest issuer can complete the quorum.
+        let take =
+            if free.IsEmpty && Candidates.areBuilt em m p then
+                take @ [ Guard(Exists([ bound i everyone ], matches)) ]
+            else
+                take
 
         let maps =
             fields
