@@ -39,6 +39,8 @@ MC_MayLieRequest(lie) == lie.stamp >= 1 /\ lie.stamp <= 1
 
 MC_MayLieNewView(lie2) == TRUE
 
+MC_MayLieNewView_chosen(value) == TRUE
+
 \* BOUND
 Bound == \A self \in R \ byz : view[self] <= 0
 

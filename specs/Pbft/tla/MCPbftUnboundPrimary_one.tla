@@ -40,6 +40,8 @@ MC_MayLieRequest(lie) == lie.stamp >= 1 /\ lie.stamp <= 1
 \* LIES NewView
 MC_MayLieNewView(lie2) == DOMAIN lie2.chosen = {1}
 
+MC_MayLieNewView_chosen(value) == DOMAIN value = {1}
+
 \* BOUND
 Bound == \A self \in R \ byz : view[self] <= 1
 

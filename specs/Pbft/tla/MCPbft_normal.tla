@@ -38,6 +38,12 @@ MC_MayLieRequest(lie) == TRUE
 \* LIES ViewChange
 MC_MayLieViewChange(lie2) == lie2.v = 1 /\ lie2.stable = 0 /\ Cardinality(lie2.prepared) <= 0
 
+MC_MayLieViewChange_v(value) == value = 1
+
+MC_MayLieViewChange_stable(value2) == value2 = 0
+
+MC_MayLieViewChange_prepared(value3) == Cardinality(value3) <= 0
+
 \* LIES NewView
 MC_MayLieNewView(lie3) == lie3.stable = 0
 

@@ -39,6 +39,12 @@ MC_MayLieRequest(lie) == lie.stamp = 1
 
 MC_MayLieViewChange(lie2) == TRUE
 
+MC_MayLieViewChange_v(value) == TRUE
+
+MC_MayLieViewChange_stable(value2) == TRUE
+
+MC_MayLieViewChange_prepared(value3) == TRUE
+
 MC_MayLieNewView(lie3) == TRUE
 
 \* BOUND

@@ -4,27 +4,30 @@
 EXTENDS Integers, FiniteSets, Sequences, TLC
 
 CONSTANTS
-  C,                    \* ROLE Client, Pbft.mommie:5
-  R,                    \* ROLE Replica, Pbft.mommie:6
-  f,                    \* CONST Int, Pbft.mommie:8
-  period,               \* CONST Int, Pbft.mommie:9
-  window,               \* CONST Int, Pbft.mommie:10
-  Op,                   \* TYPE Op
-  OrderR,               \* the members of role Replica in the order of the MODEL
-  Placements,           \* the sets of Byzantine principals that are tried
-  Interpretations,      \* the interpretations of EXTERNs that are tried
-  AtMost_submit,        \* how often each Client.submit may be called
-  Ints,                 \* the integers of inputs and liars
-  AppState1,            \* a value of AppState in the adversarial interpretation
-  Result1,              \* a value of Result in the adversarial interpretation
-  AppState2,            \* a value of AppState in the adversarial interpretation
-  Result2,              \* a value of Result in the adversarial interpretation
-  junkAppState,         \* a AppState that nothing returned
-  junkResult,           \* a Result that nothing returned
-  MayLieRequest(_),     \* LIES Request
-  MayLieViewChange(_),  \* LIES ViewChange
-  MayLieNewView(_),     \* LIES NewView
-  ANYONE                \* the top of the auditor sets
+  C,                             \* ROLE Client, Pbft.mommie:5
+  R,                             \* ROLE Replica, Pbft.mommie:6
+  f,                             \* CONST Int, Pbft.mommie:8
+  period,                        \* CONST Int, Pbft.mommie:9
+  window,                        \* CONST Int, Pbft.mommie:10
+  Op,                            \* TYPE Op
+  OrderR,                        \* the members of role Replica in the order of the MODEL
+  Placements,                    \* the sets of Byzantine principals that are tried
+  Interpretations,               \* the interpretations of EXTERNs that are tried
+  AtMost_submit,                 \* how often each Client.submit may be called
+  Ints,                          \* the integers of inputs and liars
+  AppState1,                     \* a value of AppState in the adversarial interpretation
+  Result1,                       \* a value of Result in the adversarial interpretation
+  AppState2,                     \* a value of AppState in the adversarial interpretation
+  Result2,                       \* a value of Result in the adversarial interpretation
+  junkAppState,                  \* a AppState that nothing returned
+  junkResult,                    \* a Result that nothing returned
+  MayLieRequest(_),              \* LIES Request
+  MayLieViewChange(_),           \* LIES ViewChange
+  MayLieViewChange_v(_),         \* LIES ViewChange: the conditions on v alone
+  MayLieViewChange_stable(_),    \* LIES ViewChange: the conditions on stable alone
+  MayLieViewChange_prepared(_),  \* LIES ViewChange: the conditions on prepared alone
+  MayLieNewView(_),              \* LIES NewView
+  ANYONE                         \* the top of the auditor sets
 
 VARIABLES
   byz,                     \* the Byzantine principals
@@ -68,6 +71,9 @@ vars ==
 
 ------------------------------------------------------------------------------
 \* Values.
+
+\* One member of S, if it has any: it represents all in a field that nothing reads.
+AnyOne(S) == IF \E x2 \in S : TRUE THEN {CHOOSE x2 \in S : TRUE} ELSE {}
 
 \* A statement with auditors A is auditable by all of B.
 Covers(A, B) == B \subseteq A \/ ANYONE \in A
@@ -301,6 +307,233 @@ SentViewChangeAudited(n2, i2, B) ==
   ELSE {stm.rec
           : stm \in {stm \in publishedViewChange :
                        stm.by = i2 /\ n2 \in stm.to /\ Covers(stm.aud, B)}}
+
+\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+Candidates1_ViewChange(by, self) ==  \* Pbft.mommie:182
+  IF by \notin byz
+  THEN SentViewChangeAudited(self, by, R)
+  ELSE LET each_w_v == {w_v \in {view[self]} \cap Ints : MayLieViewChange_v(w_v)}
+           each_w_stable == AnyOne({w_stable \in Ints : MayLieViewChange_stable(w_stable)})
+           each_w_d == [app : AnyOne(AppStateLies), last : {<<>>}, answers : {<<>>}]
+           each_w_prepared ==
+             IF \E w_prepared \in {{}} : MayLieViewChange_prepared(w_prepared)
+             THEN {{}}
+             ELSE AnyOne({w_prepared \in SUBSET LiesCert : MayLieViewChange_prepared(w_prepared)})
+       IN  {lie \in UNION {UNION {UNION {{[v |-> w_v,
+                                           stable |-> w_stable,
+                                           d |-> w_d,
+                                           prepared |-> w_prepared]
+                                            : w_prepared \in each_w_prepared}
+                                           : w_d \in each_w_d}
+                                    : w_stable \in each_w_stable}
+                             : w_v \in each_w_v} :
+              MayLieViewChange(lie)}
+           \cup {stm.rec : stm \in publishedViewChange}
+
+\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+Candidates2_ViewChange(by, self) ==  \* Pbft.mommie:188
+  IF by \notin byz
+  THEN SentViewChangeAudited(self, by, R)
+  ELSE LET each_w_v == {w_v \in Ints : MayLieViewChange_v(w_v) /\ w_v > view[self]}
+           each_w_stable == AnyOne({w_stable \in Ints : MayLieViewChange_stable(w_stable)})
+           each_w_d == [app : AnyOne(AppStateLies), last : {<<>>}, answers : {<<>>}]
+           each_w_prepared ==
+             IF \E w_prepared \in {{}} : MayLieViewChange_prepared(w_prepared)
+             THEN {{}}
+             ELSE AnyOne({w_prepared \in SUBSET LiesCert : MayLieViewChange_prepared(w_prepared)})
+       IN  {lie \in UNION {UNION {UNION {{[v |-> w_v,
+                                           stable |-> w_stable,
+                                           d |-> w_d,
+                                           prepared |-> w_prepared]
+                                            : w_prepared \in each_w_prepared}
+                                           : w_d \in each_w_d}
+                                    : w_stable \in each_w_stable}
+                             : w_v \in each_w_v} :
+              MayLieViewChange(lie)}
+           \cup {stm.rec : stm \in publishedViewChange}
+
+\* The Checkpoint records that this pattern has to try; a liar's are built field by field.
+Candidates3_Checkpoint(by4, self, w_stable) ==  \* Pbft.mommie:86
+  IF by4 \notin byz
+  THEN SeenCheckpointAudited(self, by4, {self})
+  ELSE LET each_lie_n == {w_stable} \cap Ints
+       IN  UNION {{[n |-> lie_n, d |-> lie_d] : lie_d \in LiesSnapshot} : lie_n \in each_lie_n}
+           \cup {stm.rec : stm \in publishedCheckpoint}
+
+\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+Candidates4_ViewChange(by, self) ==  \* Pbft.mommie:193
+  IF by \notin byz
+  THEN SentViewChangeAudited(self, by, R)
+  ELSE LET each_w_v == {w_v \in {view[self]} \cap Ints : MayLieViewChange_v(w_v)}
+           each_w_stable == {w_stable \in Ints : MayLieViewChange_stable(w_stable)}
+           each_w_d(w_stable) ==
+             IF w_stable = 0
+             THEN [app : AnyOne(AppStateLies), last : {<<>>}, answers : {<<>>}]
+             ELSE IF /\ IsPositive(2 * f + 1)
+                     /\ \E rec5 \in UNION {Candidates3_Checkpoint(by4, self, w_stable)
+                                             : by4 \in Decisive(R, 2 * f + 1)} :
+                          /\ rec5.n = w_stable
+                          /\ Cardinality({by4 \in R :
+                                            rec5 \in SeenCheckpointAudited(self, by4, {self})})
+                             >= 2 * f + 1
+                  THEN {w_d \in LiesSnapshot :
+                          /\ IsPositive(2 * f + 1)
+                          /\ LET rec2 == [n |-> w_stable, d |-> w_d]
+                             IN  Cardinality({by2 \in R :
+                                                rec2 \in SeenCheckpointAudited(self, by2, {self})})
+                                 >= 2 * f + 1}
+                  ELSE {}
+           each_w_prepared(w_v, w_stable) ==
+             {w_prepared \in SUBSET {p \in LiesCert :
+                                       /\ p.v < w_v
+                                       /\ p.n > w_stable
+                                       /\ p.n <= w_stable + window
+                                       /\ primary(p.v) = primary(p.v)
+                                       /\ LET rec3 == [v |-> p.v, n |-> p.n, m |-> p.m]
+                                          IN  rec3 \in SeenPrePrepareAudited(self,
+                                                                             primary(p.v),
+                                                                             {self})
+                                       /\ R \ {primary(p.v)} = R \ {primary(p.v)}
+                                       /\ IsPositive(2 * f)
+                                       /\ LET rec4 == [v |-> p.v, n |-> p.n, m |-> p.m]
+                                          IN  Cardinality({by3 \in R \ {primary(p.v)} :
+                                                             rec4 \in SeenPrepareAudited(self,
+                                                                                         by3,
+                                                                                         {self})})
+                                              >= 2 * f} :
+                MayLieViewChange_prepared(w_prepared)}
+       IN  {lie \in UNION {UNION {UNION {{[v |-> w_v,
+                                           stable |-> w_stable,
+                                           d |-> w_d,
+                                           prepared |-> w_prepared]
+                                            : w_prepared \in each_w_prepared(w_v, w_stable)}
+                                           : w_d \in each_w_d(w_stable)}
+                                    : w_stable \in each_w_stable}
+                             : w_v \in each_w_v} :
+              MayLieViewChange(lie)}
+           \cup {stm2.rec : stm2 \in publishedViewChange}
+
+\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+Candidates5_ViewChange(by, self) ==  \* Pbft.mommie:215
+  IF by \notin byz
+  THEN SeenViewChangeAudited(self, by, {self})
+  ELSE LET each_w_v ==
+             {w_v \in Ints :
+                /\ MayLieViewChange_v(w_v)
+                /\ primary(w_v) # self
+                /\ w_v > view[self] \/ (w_v = view[self] /\ ~active[self])}
+           each_w_stable == {w_stable \in Ints : MayLieViewChange_stable(w_stable)}
+           each_w_d(w_stable) ==
+             IF w_stable = 0
+             THEN [app : AnyOne(AppStateLies), last : {<<>>}, answers : {<<>>}]
+             ELSE IF /\ IsPositive(2 * f + 1)
+                     /\ \E rec5 \in UNION {Candidates3_Checkpoint(by4, self, w_stable)
+                                             : by4 \in Decisive(R, 2 * f + 1)} :
+                          /\ rec5.n = w_stable
+                          /\ Cardinality({by4 \in R :
+                                            rec5 \in SeenCheckpointAudited(self, by4, {self})})
+                             >= 2 * f + 1
+                  THEN {w_d \in LiesSnapshot :
+                          /\ IsPositive(2 * f + 1)
+                          /\ LET rec2 == [n |-> w_stable, d |-> w_d]
+                             IN  Cardinality({by2 \in R :
+                                                rec2 \in SeenCheckpointAudited(self, by2, {self})})
+                                 >= 2 * f + 1}
+                  ELSE {}
+           each_w_prepared(w_v, w_stable) ==
+             {w_prepared \in SUBSET {p \in LiesCert :
+                                       /\ p.v < w_v
+                                       /\ p.n > w_stable
+                                       /\ p.n <= w_stable + window
+                                       /\ primary(p.v) = primary(p.v)
+                                       /\ LET rec3 == [v |-> p.v, n |-> p.n, m |-> p.m]
+                                          IN  rec3 \in SeenPrePrepareAudited(self,
+                                                                             primary(p.v),
+                                                                             {self})
+                                       /\ R \ {primary(p.v)} = R \ {primary(p.v)}
+                                       /\ IsPositive(2 * f)
+                                       /\ LET rec4 == [v |-> p.v, n |-> p.n, m |-> p.m]
+                                          IN  Cardinality({by3 \in R \ {primary(p.v)} :
+                                                             rec4 \in SeenPrepareAudited(self,
+                                                                                         by3,
+                                                                                         {self})})
+                                              >= 2 * f} :
+                MayLieViewChange_prepared(w_prepared)}
+       IN  {lie \in UNION {UNION {UNION {{[v |-> w_v,
+                                           stable |-> w_stable,
+                                           d |-> w_d,
+                                           prepared |-> w_prepared]
+                                            : w_prepared \in each_w_prepared(w_v, w_stable)}
+                                           : w_d \in each_w_d(w_stable)}
+                                    : w_stable \in each_w_stable}
+                             : w_v \in each_w_v} :
+              MayLieViewChange(lie)}
+           \cup {stm2.rec : stm2 \in publishedViewChange}
+
+\* The Checkpoint records that this pattern has to try; a liar's are built field by field.
+Candidates6_Checkpoint(by7, self, w_stable2) ==  \* Pbft.mommie:86
+  IF by7 \notin byz
+  THEN SeenCheckpointAudited(self, by7, {self})
+  ELSE LET each_lie_n2 == {w_stable2} \cap Ints
+       IN  UNION {{[n |-> lie_n2, d |-> lie_d2] : lie_d2 \in LiesSnapshot} : lie_n2 \in each_lie_n2}
+           \cup {stm3.rec : stm3 \in publishedCheckpoint}
+
+\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+Candidates7_ViewChange(by, self, w) ==  \* Pbft.mommie:215
+  IF by \notin byz
+  THEN SeenViewChangeAudited(self, by, {self})
+  ELSE LET each_w_v2 ==
+             {w_v2 \in {w.v} \cap Ints :
+                /\ MayLieViewChange_v(w_v2)
+                /\ primary(w_v2) # self
+                /\ w_v2 > view[self] \/ (w_v2 = view[self] /\ ~active[self])}
+           each_w_stable2 == {w_stable2 \in Ints : MayLieViewChange_stable(w_stable2)}
+           each_w_d2(w_stable2) ==
+             IF w_stable2 = 0
+             THEN [app : AnyOne(AppStateLies), last : {<<>>}, answers : {<<>>}]
+             ELSE IF /\ IsPositive(2 * f + 1)
+                     /\ \E rec9 \in UNION {Candidates6_Checkpoint(by7, self, w_stable2)
+                                             : by7 \in Decisive(R, 2 * f + 1)} :
+                          /\ rec9.n = w_stable2
+                          /\ Cardinality({by7 \in R :
+                                            rec9 \in SeenCheckpointAudited(self, by7, {self})})
+                             >= 2 * f + 1
+                  THEN {w_d2 \in LiesSnapshot :
+                          /\ IsPositive(2 * f + 1)
+                          /\ LET rec6 == [n |-> w_stable2, d |-> w_d2]
+                             IN  Cardinality({by5 \in R :
+                                                rec6 \in SeenCheckpointAudited(self, by5, {self})})
+                                 >= 2 * f + 1}
+                  ELSE {}
+           each_w_prepared2(w_v2, w_stable2) ==
+             {w_prepared2 \in SUBSET {p \in LiesCert :
+                                        /\ p.v < w_v2
+                                        /\ p.n > w_stable2
+                                        /\ p.n <= w_stable2 + window
+                                        /\ primary(p.v) = primary(p.v)
+                                        /\ LET rec7 == [v |-> p.v, n |-> p.n, m |-> p.m]
+                                           IN  rec7 \in SeenPrePrepareAudited(self,
+                                                                              primary(p.v),
+                                                                              {self})
+                                        /\ R \ {primary(p.v)} = R \ {primary(p.v)}
+                                        /\ IsPositive(2 * f)
+                                        /\ LET rec8 == [v |-> p.v, n |-> p.n, m |-> p.m]
+                                           IN  Cardinality({by6 \in R \ {primary(p.v)} :
+                                                              rec8 \in SeenPrepareAudited(self,
+                                                                                          by6,
+                                                                                          {self})})
+                                               >= 2 * f} :
+                MayLieViewChange_prepared(w_prepared2)}
+       IN  {lie2 \in UNION {UNION {UNION {{[v |-> w_v2,
+                                            stable |-> w_stable2,
+                                            d |-> w_d2,
+                                            prepared |-> w_prepared2]
+                                             : w_prepared2 \in each_w_prepared2(w_v2, w_stable2)}
+                                            : w_d2 \in each_w_d2(w_stable2)}
+                                     : w_stable2 \in each_w_stable2}
+                              : w_v2 \in each_w_v2} :
+              MayLieViewChange(lie2)}
+           \cup {stm4.rec : stm4 \in publishedViewChange}
 
 ------------------------------------------------------------------------------
 \* The application.
@@ -652,7 +885,10 @@ NewViewTimeout(self) ==  \* Pbft.mommie:181
   /\ self \notin byz
   /\ ~active[self]
   /\ IsPositive(2 * f + 1) = TRUE
-  /\ Cardinality({by \in R : {rec \in SentViewChangeAudited(self, by, R) : rec.v = view[self]} # {}})
+  /\ (\E by \in Decisive(R, 2 * f + 1) :
+        {rec \in Candidates1_ViewChange(by, self) : rec.v = view[self]} # {})
+     = TRUE
+  /\ Cardinality({by \in R : {rec \in Candidates1_ViewChange(by, self) : rec.v = view[self]} # {}})
      >= 2 * f + 1
   /\ LET to == view[self] + 1
      IN  /\ view' = [view EXCEPT ![self] = to]
@@ -674,14 +910,17 @@ NewViewTimeout(self) ==  \* Pbft.mommie:181
 JoinViewChange(self) ==  \* Pbft.mommie:187
   /\ self \notin byz
   /\ IsPositive(f + 1) = TRUE
+  /\ (\E by \in Decisive(R, f + 1) :
+        {rec \in Candidates2_ViewChange(by, self) : rec.v > view[self]} # {})
+     = TRUE
   /\ \E quorum \in {some \in SUBSET {by \in R :
-                                       {rec \in SentViewChangeAudited(self, by, R) :
+                                       {rec \in Candidates2_ViewChange(by, self) :
                                           rec.v > view[self]}
                                        # {}} :
                       Cardinality(some) >= f + 1} :
        \E vs \in Product([by \in quorum |->
                             {rec.v
-                               : rec \in {rec \in SentViewChangeAudited(self, by, R) :
+                               : rec \in {rec \in Candidates2_ViewChange(by, self) :
                                             rec.v > view[self]}}]) :
          /\ {view[self]} # {}
          /\ LET to == Max({view[self] + 1, Min({vs[i] : i \in DOMAIN vs})})
@@ -706,14 +945,17 @@ AnnounceNewView(self) ==  \* Pbft.mommie:192
   /\ self \notin byz
   /\ ~active[self]
   /\ IsPositive(2 * f + 1) = TRUE
+  /\ (\E by \in Decisive(R, 2 * f + 1) :
+        {rec \in Candidates4_ViewChange(by, self) : rec.v = view[self] /\ valid(self, rec)} # {})
+     = TRUE
   /\ \E q \in {some \in SUBSET {by \in R :
-                                  {rec \in SentViewChangeAudited(self, by, R) :
+                                  {rec \in Candidates4_ViewChange(by, self) :
                                      rec.v = view[self] /\ valid(self, rec)}
                                   # {}} :
                  Cardinality(some) = 2 * f + 1} :
        \E said \in Product([by \in q |->
                               {[stable |-> rec.stable, prepared |-> rec.prepared]
-                                 : rec \in {rec \in SentViewChangeAudited(self, by, R) :
+                                 : rec \in {rec \in Candidates4_ViewChange(by, self) :
                                               rec.v = view[self] /\ valid(self, rec)}}]) :
          LET stables == [by \in q |-> said[by].stable]
          IN  LET certs == [by \in q |-> said[by].prepared]
@@ -760,13 +1002,13 @@ EnterNewView(self) ==  \* Pbft.mommie:214
   /\ self \notin byz
   /\ IsPositive(2 * f + 1) = TRUE
   /\ \E w \in {[v |-> rec.v]
-                 : rec \in UNION {{rec \in SeenViewChangeAudited(self, by, {self}) :
+                 : rec \in UNION {{rec \in Candidates5_ViewChange(by, self) :
                                      /\ primary(rec.v) # self
                                      /\ rec.v > view[self] \/ (rec.v = view[self] /\ ~active[self])
                                      /\ valid(self, rec)}
                                     : by \in Decisive(R, 2 * f + 1)}} :
        \E q \in {some \in SUBSET {by \in R :
-                                    {rec \in SeenViewChangeAudited(self, by, {self}) :
+                                    {rec \in Candidates7_ViewChange(by, self, w) :
                                        /\ rec.v = w.v
                                        /\ primary(rec.v) # self
                                        /\ \/ rec.v > view[self]
@@ -776,7 +1018,7 @@ EnterNewView(self) ==  \* Pbft.mommie:214
                    Cardinality(some) = 2 * f + 1} :
          \E said \in Product([by \in q |->
                                 {[stable |-> rec.stable, prepared |-> rec.prepared]
-                                   : rec \in {rec \in SeenViewChangeAudited(self, by, {self}) :
+                                   : rec \in {rec \in Candidates7_ViewChange(by, self, w) :
                                                 /\ rec.v = w.v
                                                 /\ primary(rec.v) # self
                                                 /\ \/ rec.v > view[self]

@@ -46,10 +46,20 @@ MC_MayLieRequest(lie) == lie.stamp = 1
 
 MC_MayLiePrepare(lie2) == TRUE
 
+MC_MayLiePrepare_v(value) == TRUE
+
+MC_MayLiePrepare_n(value2) == TRUE
+
+MC_MayLiePrepare_batch(value3) == TRUE
+
 \* LIES Checkpoint
 MC_MayLieCheckpoint(lie3) == FALSE
 
 MC_MayLieViewChange(lie4) == TRUE
+
+MC_MayLieViewChange_stable(value4) == TRUE
+
+MC_MayLieViewChange_prepared(value5) == TRUE
 
 MC_MayLieNewView(lie5) == TRUE
 

@@ -48,9 +48,19 @@ MC_MayLieRequest(lie) == lie.stamp = 1
 \* LIES Prepare
 MC_MayLiePrepare(lie2) == lie2.v = 0 /\ lie2.batch = <<[client |-> c1, stamp |-> 1, op |-> a]>>
 
+MC_MayLiePrepare_v(value) == value = 0
+
+MC_MayLiePrepare_n(value2) == TRUE
+
+MC_MayLiePrepare_batch(value3) == value3 = <<[client |-> c1, stamp |-> 1, op |-> a]>>
+
 MC_MayLieCheckpoint(lie3) == TRUE
 
 MC_MayLieViewChange(lie4) == TRUE
+
+MC_MayLieViewChange_stable(value4) == TRUE
+
+MC_MayLieViewChange_prepared(value5) == TRUE
 
 MC_MayLieNewView(lie5) == TRUE
 

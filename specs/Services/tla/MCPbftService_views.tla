@@ -49,10 +49,20 @@ MC_MayLieRequest(lie) == lie.stamp = 1
 MC_MayLiePrepare(lie2) ==
   lie2.n = 1 /\ (lie2.v > 0 \/ lie2.batch = <<[client |-> c1, stamp |-> 1, op |-> a]>>)
 
+MC_MayLiePrepare_v(value) == TRUE
+
+MC_MayLiePrepare_n(value2) == value2 = 1
+
+MC_MayLiePrepare_batch(value3) == TRUE
+
 MC_MayLieCheckpoint(lie3) == TRUE
 
 \* LIES ViewChange
 MC_MayLieViewChange(lie4) == lie4.stable = 0 /\ DOMAIN lie4.prepared \subseteq {1}
+
+MC_MayLieViewChange_stable(value4) == value4 = 0
+
+MC_MayLieViewChange_prepared(value5) == DOMAIN value5 \subseteq {1}
 
 MC_MayLieNewView(lie5) == TRUE
 

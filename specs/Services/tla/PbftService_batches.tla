@@ -4,32 +4,37 @@
 EXTENDS Integers, FiniteSets, Sequences, TLC
 
 CONSTANTS
-  C,                    \* ROLE Client, PbftService.mommie:5
-  R,                    \* ROLE Replica, PbftService.mommie:6
-  f,                    \* CONST Int, PbftService.mommie:8
-  batchSize,            \* CONST Int, PbftService.mommie:10
-  pipeline,             \* CONST Int, PbftService.mommie:12
-  period,               \* CONST Int, PbftService.mommie:14
-  window,               \* CONST Int, PbftService.mommie:16
-  maxBackoff,           \* CONST Int, PbftService.mommie:18
-  Op,                   \* TYPE Op
-  OrderR,               \* the members of role Replica in the order of the MODEL
-  Placements,           \* the sets of Byzantine principals that are tried
-  Interpretations,      \* the interpretations of EXTERNs that are tried
-  AtMost_submit,        \* how often each Client.submit may be called
-  Ints,                 \* the integers of inputs and liars
-  AppState1,            \* a value of AppState in the adversarial interpretation
-  Result1,              \* a value of Result in the adversarial interpretation
-  AppState2,            \* a value of AppState in the adversarial interpretation
-  Result2,              \* a value of Result in the adversarial interpretation
-  junkAppState,         \* a AppState that nothing returned
-  junkResult,           \* a Result that nothing returned
-  MayLieRequest(_),     \* LIES Request
-  MayLiePrepare(_),     \* LIES Prepare
-  MayLieCheckpoint(_),  \* LIES Checkpoint
-  MayLieViewChange(_),  \* LIES ViewChange
-  MayLieNewView(_),     \* LIES NewView
-  ANYONE                \* the top of the auditor sets
+  C,                             \* ROLE Client, PbftService.mommie:5
+  R,                             \* ROLE Replica, PbftService.mommie:6
+  f,                             \* CONST Int, PbftService.mommie:8
+  batchSize,                     \* CONST Int, PbftService.mommie:10
+  pipeline,                      \* CONST Int, PbftService.mommie:12
+  period,                        \* CONST Int, PbftService.mommie:14
+  window,                        \* CONST Int, PbftService.mommie:16
+  maxBackoff,                    \* CONST Int, PbftService.mommie:18
+  Op,                            \* TYPE Op
+  OrderR,                        \* the members of role Replica in the order of the MODEL
+  Placements,                    \* the sets of Byzantine principals that are tried
+  Interpretations,               \* the interpretations of EXTERNs that are tried
+  AtMost_submit,                 \* how often each Client.submit may be called
+  Ints,                          \* the integers of inputs and liars
+  AppState1,                     \* a value of AppState in the adversarial interpretation
+  Result1,                       \* a value of Result in the adversarial interpretation
+  AppState2,                     \* a value of AppState in the adversarial interpretation
+  Result2,                       \* a value of Result in the adversarial interpretation
+  junkAppState,                  \* a AppState that nothing returned
+  junkResult,                    \* a Result that nothing returned
+  MayLieRequest(_),              \* LIES Request
+  MayLiePrepare(_),              \* LIES Prepare
+  MayLiePrepare_v(_),            \* LIES Prepare: the conditions on v alone
+  MayLiePrepare_n(_),            \* LIES Prepare: the conditions on n alone
+  MayLiePrepare_batch(_),        \* LIES Prepare: the conditions on batch alone
+  MayLieCheckpoint(_),           \* LIES Checkpoint
+  MayLieViewChange(_),           \* LIES ViewChange
+  MayLieViewChange_stable(_),    \* LIES ViewChange: the conditions on stable alone
+  MayLieViewChange_prepared(_),  \* LIES ViewChange: the conditions on prepared alone
+  MayLieNewView(_),              \* LIES NewView
+  ANYONE                         \* the top of the auditor sets
 
 VARIABLES
   byz,                    \* the Byzantine principals
@@ -307,6 +312,99 @@ SentViewChangeAudited(n2, i2, B) ==
           : stm \in {stm \in publishedViewChange :
                        stm.by = i2 /\ n2 \in stm.to /\ Covers(stm.aud, B)}}
 
+\* The Prepare records that this pattern has to try; a liar's are built field by field.
+Candidates1_Prepare(by, k, self, w) ==  \* PbftService.mommie:153
+  IF by \notin byz
+  THEN SeenPrepareAudited(self, by, R)
+  ELSE LET each_lie_v == {lie_v \in {w.prepared[k]} \cap Ints : MayLiePrepare_v(lie_v)}
+           each_lie_n == {lie_n \in {k} \cap Ints : MayLiePrepare_n(lie_n)}
+           each_lie_batch ==
+             {lie_batch \in Sequences_(LiesRequest, 2) : MayLiePrepare_batch(lie_batch)}
+       IN  {lie \in UNION {UNION {{[v |-> lie_v, n |-> lie_n, batch |-> lie_batch]
+                                     : lie_batch \in each_lie_batch}
+                                    : lie_n \in each_lie_n}
+                             : lie_v \in each_lie_v} :
+              MayLiePrepare(lie)}
+           \cup {stm.rec : stm \in publishedPrepare}
+
+\* The Prepare records that this pattern has to try; a liar's are built field by field.
+Candidates2_Prepare(by, self) ==  \* PbftService.mommie:239
+  IF by \notin byz
+  THEN SentPrepareAudited(self, by, R)
+  ELSE LET each_p_v == {p_v \in {view[self]} \cap Ints : MayLiePrepare_v(p_v)}
+           each_p_n == {p_n \in Ints : MayLiePrepare_n(p_n)}
+           each_p_batch == {p_batch \in Sequences_(LiesRequest, 2) : MayLiePrepare_batch(p_batch)}
+       IN  {lie \in UNION {UNION {{[v |-> p_v, n |-> p_n, batch |-> p_batch]
+                                     : p_batch \in each_p_batch}
+                                    : p_n \in each_p_n}
+                             : p_v \in each_p_v} :
+              MayLiePrepare(lie)}
+           \cup {stm.rec : stm \in publishedPrepare}
+
+\* The Prepare records that this pattern has to try; a liar's are built field by field.
+Candidates3_Prepare(by2, k, self, w_prepared) ==  \* PbftService.mommie:153
+  IF by2 \notin byz
+  THEN SeenPrepareAudited(self, by2, R)
+  ELSE LET each_lie_v == {lie_v \in {w_prepared[k]} \cap Ints : MayLiePrepare_v(lie_v)}
+           each_lie_n == {lie_n \in {k} \cap Ints : MayLiePrepare_n(lie_n)}
+           each_lie_batch ==
+             {lie_batch \in Sequences_(LiesRequest, 2) : MayLiePrepare_batch(lie_batch)}
+       IN  {lie \in UNION {UNION {{[v |-> lie_v, n |-> lie_n, batch |-> lie_batch]
+                                     : lie_batch \in each_lie_batch}
+                                    : lie_n \in each_lie_n}
+                             : lie_v \in each_lie_v} :
+              MayLiePrepare(lie)}
+           \cup {stm.rec : stm \in publishedPrepare}
+
+\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+Candidates4_ViewChange(by, self) ==  \* PbftService.mommie:390
+  IF by \notin byz
+  THEN SentViewChangeAudited(self, by, R)
+  ELSE LET each_w_v == {w_v \in {view[self]} \cap Ints : ~active[self]}
+           each_w_stable ==
+             {w_stable \in Ints : MayLieViewChange_stable(w_stable) /\ w_stable <= stable[self]}
+           each_w_prepared(w_v) ==
+             {w_prepared \in PartialMaps(Ints, Ints) :
+                /\ MayLieViewChange_prepared(w_prepared)
+                /\ Cardinality(DOMAIN w_prepared) <= window
+                /\ \A k \in DOMAIN w_prepared :
+                     \/ k <= stable[self]
+                     \/ k \in DOMAIN prepared[self] /\ w_prepared[k] <= prepared[self][k].v
+                     \/ /\ w_prepared[k] < w_v
+                        /\ w_prepared[k] = w_prepared[k]
+                        /\ IsPositive(2 * f + 1)
+                        /\ \E rec2 \in UNION {Candidates3_Prepare(by2, k, self, w_prepared)
+                                                : by2 \in Decisive(R, 2 * f + 1)} :
+                             /\ rec2.v = w_prepared[k]
+                             /\ rec2.n = k
+                             /\ Cardinality({by2 \in R : rec2 \in SeenPrepareAudited(self, by2, R)})
+                                >= 2 * f + 1}
+       IN  {lie2 \in UNION {UNION {{[v |-> w_v, stable |-> w_stable, prepared |-> w_prepared]
+                                      : w_prepared \in each_w_prepared(w_v)}
+                                     : w_stable \in each_w_stable}
+                              : w_v \in each_w_v} :
+              MayLieViewChange(lie2)}
+           \cup {stm2.rec : stm2 \in publishedViewChange}
+
+\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+Candidates5_ViewChange(by2, nv, self) ==  \* PbftService.mommie:407
+  IF by2 \notin byz
+  THEN SeenViewChangeAudited(self, by2, {self})
+  ELSE LET each_w_v == {nv.v} \cap Ints
+           each_w_stable ==
+             {w_stable \in Ints : MayLieViewChange_stable(w_stable) /\ w_stable <= stable[self]}
+           each_w_prepared ==
+             {w_prepared \in PartialMaps(Ints, Ints) :
+                /\ MayLieViewChange_prepared(w_prepared)
+                /\ \A k \in DOMAIN w_prepared :
+                     k <= stable[self] \/ w_prepared[k] <= Get(nv.locked, k, -1)}
+       IN  {lie \in UNION {UNION {{[v |-> w_v, stable |-> w_stable, prepared |-> w_prepared]
+                                     : w_prepared \in each_w_prepared}
+                                    : w_stable \in each_w_stable}
+                             : w_v \in each_w_v} :
+              MayLieViewChange(lie)}
+           \cup {stm.rec : stm \in publishedViewChange}
+
 ------------------------------------------------------------------------------
 \* The application.
 
@@ -458,7 +556,7 @@ isProved(self, w) ==  \* PbftService.mommie:147
        \/ /\ w.prepared[k] < w.v
           /\ w.prepared[k] = w.prepared[k]
           /\ IsPositive(2 * f + 1)
-          /\ \E rec \in UNION {SeenPrepareAudited(self, by, R) : by \in Decisive(R, 2 * f + 1)} :
+          /\ \E rec \in UNION {Candidates1_Prepare(by, k, self, w) : by \in Decisive(R, 2 * f + 1)} :
                /\ rec.v = w.prepared[k]
                /\ rec.n = k
                /\ Cardinality({by \in R : rec \in SeenPrepareAudited(self, by, R)}) >= 2 * f + 1
@@ -556,7 +654,7 @@ AcceptProposal(self) ==  \* PbftService.mommie:221
 Second(self) ==  \* PbftService.mommie:238
   /\ self \notin byz
   /\ IsPositive(f + 1) = TRUE
-  /\ \E p \in UNION {SentPrepareAudited(self, by, R) : by \in Decisive(R, f + 1)} :
+  /\ \E p \in UNION {Candidates2_Prepare(by, self) : by \in Decisive(R, f + 1)} :
        /\ p.v = view[self]
        /\ Cardinality({by \in R : p \in SentPrepareAudited(self, by, R)}) >= f + 1
        /\ (\E k \in {votes[self]} :
@@ -584,7 +682,7 @@ Second(self) ==  \* PbftService.mommie:238
 Prepared(self) ==  \* PbftService.mommie:247
   /\ self \notin byz
   /\ IsPositive(2 * f + 1) = TRUE
-  /\ \E p \in UNION {SentPrepareAudited(self, by, R) : by \in Decisive(R, 2 * f + 1)} :
+  /\ \E p \in UNION {Candidates2_Prepare(by, self) : by \in Decisive(R, 2 * f + 1)} :
        /\ p.v = view[self]
        /\ Cardinality({by \in R : p \in SentPrepareAudited(self, by, R)}) >= 2 * f + 1
        /\ <<p>> \notin fired_Prepared[self]
@@ -1033,41 +1131,50 @@ AnnounceNewView(self) ==  \* PbftService.mommie:389
   /\ ~active[self]
   /\ IsPositive(2 * f + 1) = TRUE
   /\ LET w == [v |-> view[self]]
-     IN  \E q \in {some \in SUBSET {by \in R :
-                                      {rec \in SentViewChangeAudited(self, by, R) :
-                                         rec.v = view[self] /\ ~active[self] /\ isProved(self, rec)}
-                                      # {}} :
-                     Cardinality(some) = 2 * f + 1} :
-           \E said \in Product([by \in q |->
-                                  {[stable |-> rec.stable, prepared |-> rec.prepared]
-                                     : rec \in {rec \in SentViewChangeAudited(self, by, R) :
-                                                  /\ rec.v = view[self]
-                                                  /\ ~active[self]
-                                                  /\ isProved(self, rec)}}]) :
-             LET reports == [by \in q |-> said[by].prepared]
-             IN  /\ <<w>> \notin fired_AnnounceNewView[self]
-                 /\ primary(view[self]) = self
-                 /\ LET locks == highest({reports[i] : i \in q} \cup {report(self)}, stable[self])
-                        locks_2 == locks
-                    IN  /\ fired_AnnounceNewView' = [fired_AnnounceNewView EXCEPT ![self] = @
-                                                                                            \cup {<<w>>}]
-                        /\ active' = [active EXCEPT ![self] = TRUE]
-                        /\ locked' = [locked EXCEPT ![self] = locks_2]
-                        /\ publishedNewView' = publishedNewView
-                                               \cup {[by |-> self,
-                                                      to |-> R,
-                                                      aud |-> {},
-                                                      rec |-> [v |-> view[self], locked |-> locks]]}
-                        /\ UNCHANGED <<byz, externs, executeAnswers, answered, open, asked,
-                                       accepted, calls_submit, view, voted, votes, prepared,
-                                       suspected, backoff, queue, queued, forwarded, applied, last,
-                                       answers, unsaved, stable, floor, horizon, log, executed,
-                                       history, answered_, fired_Enqueue, fired_Prepared,
-                                       fired_Execute, fired_Transfer, fired_ForwardRequest,
-                                       fired_Leave, fired_EnterNewView, publishedRequest,
-                                       publishedReply, publishedForward, publishedPrepare,
-                                       publishedCommit, publishedCheckpoint, publishedStable,
-                                       publishedSuspect, publishedViewChange>>
+     IN  /\ (\E by \in Decisive(R, 2 * f + 1) :
+               {rec \in Candidates4_ViewChange(by, self) :
+                  rec.v = view[self] /\ ~active[self] /\ isProved(self, rec)}
+               # {})
+            = TRUE
+         /\ \E q \in {some \in SUBSET {by \in R :
+                                         {rec \in Candidates4_ViewChange(by, self) :
+                                            /\ rec.v = view[self]
+                                            /\ ~active[self]
+                                            /\ isProved(self, rec)}
+                                         # {}} :
+                        Cardinality(some) = 2 * f + 1} :
+              \E said \in Product([by \in q |->
+                                     {[stable |-> rec.stable, prepared |-> rec.prepared]
+                                        : rec \in {rec \in Candidates4_ViewChange(by, self) :
+                                                     /\ rec.v = view[self]
+                                                     /\ ~active[self]
+                                                     /\ isProved(self, rec)}}]) :
+                LET reports == [by \in q |-> said[by].prepared]
+                IN  /\ <<w>> \notin fired_AnnounceNewView[self]
+                    /\ primary(view[self]) = self
+                    /\ LET locks ==
+                             highest({reports[i] : i \in q} \cup {report(self)}, stable[self])
+                           locks_2 == locks
+                       IN  /\ fired_AnnounceNewView' = [fired_AnnounceNewView EXCEPT ![self] = @
+                                                                                               \cup {<<w>>}]
+                           /\ active' = [active EXCEPT ![self] = TRUE]
+                           /\ locked' = [locked EXCEPT ![self] = locks_2]
+                           /\ publishedNewView' = publishedNewView
+                                                  \cup {[by |-> self,
+                                                         to |-> R,
+                                                         aud |-> {},
+                                                         rec |-> [v |-> view[self],
+                                                                  locked |-> locks]]}
+                           /\ UNCHANGED <<byz, externs, executeAnswers, answered, open, asked,
+                                          accepted, calls_submit, view, voted, votes, prepared,
+                                          suspected, backoff, queue, queued, forwarded, applied,
+                                          last, answers, unsaved, stable, floor, horizon, log,
+                                          executed, history, answered_, fired_Enqueue,
+                                          fired_Prepared, fired_Execute, fired_Transfer,
+                                          fired_ForwardRequest, fired_Leave, fired_EnterNewView,
+                                          publishedRequest, publishedReply, publishedForward,
+                                          publishedPrepare, publishedCommit, publishedCheckpoint,
+                                          publishedStable, publishedSuspect, publishedViewChange>>
 
 \* The reports need no proof here: a lock only restricts, and Reprepare asks for its certificate.
 EnterNewView(self) ==  \* PbftService.mommie:405
@@ -1078,8 +1185,13 @@ EnterNewView(self) ==  \* PbftService.mommie:405
        /\ nv \in SentNewView(self, primary(nv.v))
        /\ IsPositive(2 * f + 1) = TRUE
        /\ LET w == [v |-> nv.v]
-          IN  /\ Cardinality({by2 \in R :
-                                {rec \in SeenViewChangeAudited(self, by2, {self}) :
+          IN  /\ (\E by2 \in Decisive(R, 2 * f + 1) :
+                    {rec \in Candidates5_ViewChange(by2, nv, self) :
+                       rec.v = nv.v /\ isCovered(self, rec, nv.locked)}
+                    # {})
+                 = TRUE
+              /\ Cardinality({by2 \in R :
+                                {rec \in Candidates5_ViewChange(by2, nv, self) :
                                    rec.v = nv.v /\ isCovered(self, rec, nv.locked)}
                                 # {}})
                  >= 2 * f + 1
