@@ -15,9 +15,10 @@ open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Start
 open Mommie.Checking.Encoding.Layout
 open Mommie.Checking.Memoisation.TrackedView
+open Mommie.Checking.Reductions.Renaming
 
-/// At most so many exchanges, the one that changes nothing included.
-let private most = 24
+/// Up to this many permutations, trying all of them from tables is faster than sorting.
+let private mostTabulated: int = 24
 
 let private expressions (world: World) : Expr list =
     let program, model = world.Program, world.Model
@@ -57,18 +58,21 @@ let rec private inside (world: World) (seen: Set<string>) (t: Type) : Type list 
     | TTuple ts -> ts |> List.collect (inside world seen)
     | _ -> []
 
-/// The sets of values within which nothing tells one from another, each of at least two.
-let private classes (world: World) : Value list list =
-    let all = expressions world |> Seq.collect Walk.all |> List.ofSeq
+/// The principals and opaque values that some expression names.
+let named (world: World) : Set<string> =
+    expressions world
+    |> Seq.collect Walk.all
+    |> Seq.choose (fun e ->
+        match e.Node with
+        | PrincipalAtom n
+        | OpaqueAtom(_, n) -> Some n
+        | _ -> None)
+    |> Set.ofSeq
 
-    let named =
-        all
-        |> List.choose (fun e ->
-            match e.Node with
-            | PrincipalAtom n
-            | OpaqueAtom(_, n) -> Some n
-            | _ -> None)
-        |> Set.ofList
+/// The sets of values within which nothing tells one from another, each of at least two.
+let classes (world: World) : Value list list =
+    let all = expressions world |> Seq.collect Walk.all |> List.ofSeq
+    let named = named world
 
     // FOREACH over a set tries some orders, to see whether they matter: where there are many, not all.
     let visited =
@@ -145,21 +149,20 @@ let rec private arrangements (items: 'a list) : 'a list list =
         |> List.indexed
         |> List.collect (fun (i, x) -> arrangements (List.removeAt i items) |> List.map (fun rest -> x :: rest))
 
-/// The exchanges but the one that changes nothing: where each value moved goes. They are a group: of sets too large, a part is exchanged.
-let private exchanges (world: World) : Dictionary<Value, Value>[] =
-    let factorial n = List.fold (*) 1 [ 1..n ]
+/// Whether the classes have few enough permutations to tabulate.
+let private isSmall (classes: Value list list) : bool =
+    classes
+    |> List.collect (fun c -> [ 1 .. c.Length ])
+    |> List.fold (fun product n -> min (product * n) (mostTabulated + 1)) 1
+    <= mostTabulated
 
-    classes world
+/// The exchanges but the one that changes nothing: where each value moved goes.
+let private exchanges (classes: Value list list) : Dictionary<Value, Value>[] =
+    classes
     |> List.fold
         (fun (made: (Value * Value) list list) c ->
-            let size =
-                [ min 4 c.Length .. -1 .. 1 ]
-                |> List.find (fun n -> n = 1 || made.Length * factorial n <= most)
-
-            let part = List.truncate size c
-
-            arrangements part
-            |> List.collect (fun image -> made |> List.map (fun pairs -> List.zip part image @ pairs)))
+            arrangements c
+            |> List.collect (fun image -> made |> List.map (fun pairs -> List.zip c image @ pairs)))
         [ [] ]
     |> List.map (List.filter (fun (a, b) -> not (Value.Same(a, b))))
     |> List.filter (fun pairs -> not pairs.IsEmpty)
@@ -171,25 +174,6 @@ let private exchanges (world: World) : Dictionary<Value, Value>[] =
 
         d)
     |> Array.ofList
-
-let rec private exchange (moved: Dictionary<Value, Value>) (v: Value) : Value =
-    if isAbsent v then
-        v
-    elif v.Items.Length = 0 then
-        match moved.TryGetValue v with
-        | true, image when v.Kind = Kind.Principal || v.Kind = Kind.Atom -> image
-        | _ -> v
-    else
-        let items = v.Items |> Array.map (exchange moved)
-
-        if Array.forall2 (fun (a: Value) b -> obj.ReferenceEquals(a, b)) items v.Items then
-            v
-        elif v.Kind = Kind.Set then
-            set items
-        elif v.Kind = Kind.Map then
-            map (Array.init (items.Length / 2) (fun i -> items[2 * i], items[2 * i + 1]))
-        else
-            Value(v.Kind, v.Number, v.Text, items)
 
 /// One exchange, on the groups of a state. Shared by all threads.
 [<Sealed>]
@@ -233,12 +217,49 @@ type Exchange(store: Store, moved: Dictionary<Value, Value>) =
 
             image
 
-    /// The placement, exchanged.
-    member _.Of(v: Value) : Value = exchange moved v
+/// Whether every permutation maps the placements to the placements. Swaps of neighbours generate them all.
+let private preserves (classes: Value list list) (placements: (Value * Value) list) : bool =
+    let all = HashSet<Value>(placements |> List.map (fun (b, c) -> tuple [| b; c |]))
 
-/// The exchanges of a MODEL.
+    classes
+    |> List.collect List.pairwise
+    |> List.forall (fun (a, b) ->
+        let swap = Dictionary<Value, Value>(dict [ a, b; b, a ])
+        all |> Seq.forall (exchange swap >> all.Contains))
+
+/// Representatives by canonical labelling, for classes with too many permutations to try.
 [<Sealed>]
-type Symmetry private (store: Store, all: Exchange[]) =
+type private Sorter(store: Store, classes: Value list list) =
+    let renamer = Renamer(store, classes |> List.concat |> Array.ofList)
+
+    let colours: int[] =
+        classes
+        |> List.mapFold (fun start c -> Array.create c.Length start, start + c.Length) 0
+        |> fst
+        |> Array.concat
+
+    // Blanks the retired statements, which must not influence the order.
+    let countedPart (g: Group) (number: int) : int =
+        if g.Counted = g.Places.Length then
+            number
+        else
+            let value = Array.copy (store.Interner(g.Index).Value number)
+            Array.fill value g.Counted (g.Places.Length - g.Counted) emptySet
+            store.Interner(g.Index).Number value
+
+    member _.Sum(v: int[], own: uint64) : uint64 =
+        (CanonicalLabelling.canonical renamer colours v own).Sum
+
+    member this.CountedSum(v: int[]) : uint64 =
+        let counted = Array.map2 countedPart store.Layout.Groups v
+        this.Sum(counted, store.Sum counted)
+
+    member _.Representative(v: int[]) : int[] =
+        renamer.Image(v, (CanonicalLabelling.canonical renamer colours v (store.Sum v)).Permutation)
+
+/// The exchanges of a MODEL: a table of `all` of them, or else a `sorter`.
+[<Sealed>]
+type Symmetry private (store: Store, all: Exchange[], sorter: Sorter option) =
     let width = store.Layout.Width
 
     let sum (e: Exchange) (v: int[]) counted =
@@ -253,61 +274,68 @@ type Symmetry private (store: Store, all: Exchange[]) =
         sum
 
     /// Whether there are exchanges at all.
-    member _.Any = all.Length > 0
+    member _.Any = all.Length > 0 || sorter.IsSome
 
-    /// The least sum of a vector's images, and which exchange gives it (-1: none). `own`: the vector's sum.
-    member _.Least(v: int[], own: uint64) : struct (uint64 * int) =
-        let mutable least = own
-        let mutable which = -1
+    /// The sum of the representative of a vector's orbit, and what `Image` needs to build it (-1: it is the vector). `own`: the vector's sum.
+    member _.Canonical(v: int[], own: uint64) : struct (uint64 * int) =
+        match sorter with
+        | Some sorter ->
+            let sorted = sorter.Sum(v, own)
+            struct (sorted, (if sorted = own then -1 else 0))
+        | None ->
+            let mutable least = own
+            let mutable which = -1
 
-        for i in 0 .. all.Length - 1 do
-            let s = sum all[i] v false
+            for i in 0 .. all.Length - 1 do
+                let s = sum all[i] v false
 
-            if s < least then
-                least <- s
-                which <- i
+                if s < least then
+                    least <- s
+                    which <- i
 
-        struct (least, which)
+            struct (least, which)
 
-    /// The same of what counts.
-    member _.LeastCounted(v: int[]) : uint64 =
-        let mutable least = store.CountedSum v
+    /// A sum that identifies the orbit of what counts.
+    member _.CanonicalCounted(v: int[]) : uint64 =
+        match sorter with
+        | Some sorter -> sorter.CountedSum v
+        | None ->
+            let mutable least = store.CountedSum v
 
-        for e in all do
-            least <- min least (sum e v true)
+            for e in all do
+                least <- min least (sum e v true)
 
-        least
+            least
 
-    /// The image under an exchange.
+    /// The representative that `Canonical` found.
     member _.Image(which: int, v: int[]) : int[] =
-        let e = all[which]
-        let image = Array.zeroCreate width
+        match sorter with
+        | Some sorter -> sorter.Representative v
+        | None ->
+            let e = all[which]
+            let image = Array.zeroCreate width
 
-        for g in 0 .. width - 1 do
-            image[e.Image g] <- e.Number(g, v[g])
+            for g in 0 .. width - 1 do
+                image[e.Image g] <- e.Number(g, v[g])
 
-        image
+            image
 
     /// The fingerprint that a state and its images have in common.
     member this.Fingerprint(state: World.State) : uint64 =
         let v = store.Encode state
-        let struct (least, _) = this.Least(v, store.Sum v)
-        fingerprintOf least
+        let struct (canonical, _) = this.Canonical(v, store.Sum v)
+        fingerprintOf canonical
 
     /// None.
-    static member Nothing(store: Store) = Symmetry(store, [||])
+    static member Nothing(store: Store) = Symmetry(store, [||], None)
 
-    /// Those that take the placements to the placements.
+    /// All of them if they take the placements to the placements, else none.
     static member Of(store: Store, started: Started, placements: (Value * Value) list) =
-        let all = exchanges started.World |> Array.map (fun moved -> Exchange(store, moved))
+        let classes = classes started.World
 
-        let closed (e: Exchange) =
-            placements
-            |> List.forall (fun (b, c) ->
-                let b, c = e.Of b, e.Of c
-
-                placements
-                |> List.exists (fun (b', c') -> Value.Same(b, b') && Value.Same(c, c')))
-
-        // All or none: some of them alone need not be a group.
-        Symmetry(store, (if Array.forall closed all then all else [||]))
+        if not (preserves classes placements) then
+            Symmetry.Nothing store
+        elif isSmall classes then
+            Symmetry(store, exchanges classes |> Array.map (fun moved -> Exchange(store, moved)), None)
+        else
+            Symmetry(store, [||], Some(Sorter(store, classes)))

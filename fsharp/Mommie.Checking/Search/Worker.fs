@@ -192,7 +192,7 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
         if fault |> Option.forall (fun f -> rank candidate < rank f) then
             fault <- Some { candidate with Vector = Array.copy v }
 
-    // A state within BOUND that was not seen before. Of those that exchanges take to each other the one with the least sum is kept (`which` takes
+    // A state within BOUND that was not seen before. Of those that exchanges take to each other the representative is kept (`which` takes
     // this one to it): its conditions are evaluated whole, for its successors look at what changes alone.
     let keep (v: int[]) which fingerprint parent depth changed =
         let v, changed =
@@ -205,7 +205,7 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
 
         let counts =
             match common.Counted with
-            | Some counted -> counted.Add(fingerprintOf (symmetry.LeastCounted v), 0UL, depth)
+            | Some counted -> counted.Add(fingerprintOf (symmetry.CanonicalCounted v), 0UL, depth)
             | None -> true
 
         if not (evaluator.AllHold(v, changed)) then
@@ -269,13 +269,13 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
 
     // A successor or an initial state: checked, and kept where it is new.
     let reach (v: int[]) sum parent depth changed =
-        let struct (least, which) =
+        let struct (canonical, which) =
             if symmetry.Any then
-                symmetry.Least(v, sum)
+                symmetry.Canonical(v, sum)
             else
                 struct (sum, -1)
 
-        let fingerprint = fingerprintOf least
+        let fingerprint = fingerprintOf canonical
 
         // Most are known; BOUND is looked at for the others.
         if not evaluator.Bounded then
