@@ -36,6 +36,7 @@ let private nothing (options: Options) (plan: Plan) reason diagnostics : ModelRe
         ByWalk = false
         Unmet = []
         Spent = []
+        Explosion = None
         CollisionProbability = 0.0
         Diagnostics = diagnostics
     }
@@ -260,6 +261,39 @@ let private oversized (started: Started) : Diagnostic list =
                     | _ -> ()
     ]
 
+/// Whether a MODEL starts, satisfies the ASSUMEs and can fill its quorums.
+let private isViable (reductions: Set<Reduction>) (program: Program) (model: Model) : bool =
+    try
+        match start (Plan.make reductions program model) with
+        | Ok started ->
+            (assumptions started).IsEmpty
+            && (oversized started).IsEmpty
+            && (placements started).IsOk
+        | Error _ -> false
+    with
+    | NoValue _
+    | TooLarge _ -> false
+
+/// What made a search of these placements large, and what would shrink it.
+let private explosion
+    (written: Program)
+    (started: Started)
+    (searched: (Value.Value * Value.Value) list)
+    (census: Search.Census.Census)
+    : Explosion =
+    {
+        Largest = Explosion.Components.largest census
+        Suggestions =
+            Explosion.Suggestions.find
+                {
+                    Written = written
+                    Started = started
+                    Placements = searched
+                    Census = census
+                    IsViable = isViable started.World.Plan.Reductions written
+                }
+    }
+
 /// The steps through the machine of each temporal property in the first turn beside a search, with four times as many in each next one.
 let private stepsBeside = 1_000L
 
@@ -351,13 +385,14 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
             else
                 search again choice (Deferrable.less world late e.Blamed) before
 
-        let e, covered, late, before = search options choice (late options started) None
+        let e, searchedChoice, late, before =
+            search options choice (late options started) None
 
         let reductions =
             options.Reductions
             |> Set.filter (fun r ->
                 match r with
-                | Reduction.Placements -> choice.IsNone || covered.IsSome
+                | Reduction.Placements -> choice.IsNone || searchedChoice.IsSome
                 | Reduction.Lazy -> not late.IsEmpty
                 | _ -> true)
 
@@ -506,6 +541,12 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
             ByWalk = e.ByWalk || (answers |> List.exists (fun (_, a) -> a.ByWalk))
             Unmet = unmet
             Spent = spent
+            Explosion =
+                e.Census
+                |> Option.filter (fun census -> violation.IsNone && not census.States.IsEmpty)
+                |> Option.map (
+                    explosion written started (searchedChoice |> Option.fold (fun _ c -> c.Searched) placements)
+                )
             CollisionProbability = min 1.0 (float e.Distinct * float e.Generated / 18446744073709551616.0)
             Diagnostics =
                 Diagnostic.sort (

@@ -195,6 +195,29 @@ type Spent =
         Cause: SpentCause
     }
 
+/// A part of the state, and how many distinct values it took at one principal.
+type Component =
+    {
+        /// `variable`, `calls`, `firings`, `known`, `history`, `published` or `results`
+        Kind: string
+        Name: string
+        Values: int64
+    }
+
+/// A MODEL item that should shrink the search.
+type Suggestion =
+    {
+        Line: string
+        /// whether it takes the place of the MODEL's items of the same kind and name
+        Replaces: bool
+    }
+
+/// What made a search that stopped early large, and what would shrink it.
+type Explosion =
+    {
+        Largest: Component list
+        Suggestions: Suggestion list
+    }
 
 /// The result of checking one MODEL.
 type ModelResult =
@@ -227,6 +250,8 @@ type ModelResult =
         Unmet: Unmet list
         /// transitions that fire once where more may have been meant
         Spent: Spent list
+        /// present if the search for invariants stopped early without a violation
+        Explosion: Explosion option
         /// the chance that two different states were taken for one (64-bit fingerprints): distinct * generated / 2^64 at most
         CollisionProbability: float
         Diagnostics: Diagnostic list

@@ -89,6 +89,8 @@ internal static class Samples
             [new Limit("liars use integers 0 .. 1", "INT a .. b;")],
             [new Coverage("Replica.Assign", At("p.mommie", 3, 1, 18), 12)],
             null,
+            [],
+            [],
             1e-13,
             Violation
         );
@@ -112,6 +114,8 @@ internal static class Samples
             [],
             [new Coverage("Replica.Suspect", At("p.mommie", 3, 1, 18), 0)],
             null,
+            [],
+            [],
             0,
             null
         );
@@ -135,6 +139,8 @@ internal static class Samples
             [],
             [],
             "10 distinct states were allowed, and there are more",
+            [],
+            [],
             0,
             null
         );

@@ -164,6 +164,24 @@ type Limit =
         Widen: string
     }
 
+/// A part of the state that makes a MODEL large.
+type StateComponent =
+    {
+        /// `variable`, `calls`, `firings`, `known`, `history`, `published` or `results`.
+        Kind: string
+        Name: string
+        /// The distinct values that it was seen to take at one principal.
+        Values: int64
+    }
+
+/// A MODEL item that should shrink a search.
+type ModelSuggestion =
+    {
+        Line: string
+        /// Whether it takes the place of the MODEL's items of the same kind and name.
+        Replaces: bool
+    }
+
 /// What was found out about one MODEL.
 type ModelReport =
     {
@@ -194,6 +212,10 @@ type ModelReport =
         Coverage: IReadOnlyList<Coverage>
         /// Why it is undecided; null where it is not.
         Reason: string | null
+        /// If the search stopped early: the components with the most values, largest first.
+        Largest: IReadOnlyList<StateComponent>
+        /// If the search stopped early: alternative ways to shrink it.
+        Suggestions: IReadOnlyList<ModelSuggestion>
         /// The chance that the search took two different states for one.
         CollisionProbability: float
         /// The first violation; null where there is none.

@@ -291,6 +291,19 @@ let model
                     Span = span c.Span
                     Fired = c.Fired
                 })
+        Largest =
+            Option.toList r.Explosion
+            |> List.collect _.Largest
+            |> list (fun c ->
+                {
+                    Kind = c.Kind
+                    Name = c.Name
+                    Values = c.Values
+                })
+        Suggestions =
+            Option.toList r.Explosion
+            |> List.collect _.Suggestions
+            |> list (fun s -> { Line = s.Line; Replaces = s.Replaces })
         CollisionProbability = r.CollisionProbability
         Reason =
             match r.Verdict with

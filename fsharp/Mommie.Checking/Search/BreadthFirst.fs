@@ -270,6 +270,16 @@ let private resume (s: SearchState) (path: string) : unit =
     | Ok() -> ()
     | Error reason -> raise (CannotResume reason)
 
+let private sample (s: SearchState) : int[] list =
+    s.Workers |> Seq.map _.Sample |> Sample.Of
+
+/// Between levels: renews the census if it is outdated.
+let private takeCensus (s: SearchState) : unit =
+    let found = total s _.Distinct
+
+    if s.Census |> Option.forall (Census.isOutdated found) then
+        s.Census <- Some(Census.take s.Common.Store found (sample s))
+
 /// The result. `inside`: the search stopped within a level, having found states of the next.
 let private result (s: SearchState) (inside: bool) : Found =
     let searched =
@@ -298,7 +308,8 @@ let private result (s: SearchState) (inside: bool) : Found =
                     []
                 else
                     s.Common.Exercise.Unmet
-            Sample = s.Workers |> Seq.map _.Sample |> Sample.Of
+            Sample = sample s
+            Census = s.Census |> Option.filter (fun _ -> s.Common.Stopped.IsSome)
             ByWalk = false
             Stopped = s.Common.Stopped
         }
@@ -322,6 +333,8 @@ let run (request: Request) : Found =
     | None -> seed s
     | Some path -> resume s path
 
+    takeCensus s
+
     while s.Level.Length > 0 && not (isOver s) && s.Beside.IsNone do
         if s.Depth = deepest then
             s.Common.Stop(sprintf "runs are longer than %d steps" deepest)
@@ -331,6 +344,7 @@ let run (request: Request) : Found =
 
             if s.Common.Stopped.IsNone then
                 gather s
+                takeCensus s
 
                 if s.Level.Length > 0 then
                     s.Depth <- s.Depth + 1

@@ -125,6 +125,7 @@ let run (most: int option) (request: Request) : Found =
         common.Stop(sprintf "runs are longer than %d steps" limit)
 
     report 0L
+    let sample = Sample.Of [ worker.Sample ]
 
     {
         Distinct = worker.Distinct
@@ -143,7 +144,8 @@ let run (most: int option) (request: Request) : Found =
         Uncovered = common.Uncovered
         Blamed = Set.empty
         Unmet = common.Exercise.Unmet
-        Sample = Sample.Of [ worker.Sample ]
+        Sample = sample
+        Census = common.Stopped |> Option.map (fun _ -> Census.take store worker.Distinct sample)
         ByWalk = false
         Stopped = common.Stopped
     }

@@ -51,6 +51,8 @@ type Explored =
         Unmet: Unmet list
         /// some states
         Sample: State seq
+        /// what had been found, if it stopped early
+        Census: Census.Census option
         /// why it stopped before everything was explored
         Stopped: string option
     }
@@ -238,5 +240,6 @@ let run
         Walked = walked
         Unmet = found.Unmet
         Sample = found.Sample |> Seq.map found.Store.Decode
+        Census = found.Census
         Stopped = found.Stopped
     }

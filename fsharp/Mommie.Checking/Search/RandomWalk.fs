@@ -388,6 +388,7 @@ let run (walks: Walks) (request: Request) : Found * Walked =
         Blamed = Set.empty
         Unmet = []
         Sample = []
+        Census = None
         ByWalk = false
         Stopped = common.Stopped
     },

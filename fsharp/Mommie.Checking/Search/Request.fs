@@ -119,6 +119,8 @@ and Found =
         Unmet: Result.Unmet list
         /// some states, the same whichever thread came first
         Sample: int[] list
+        /// what had been found, if it stopped early
+        Census: Census.Census option
         /// whether a random walk beside the search found the fault
         ByWalk: bool
         /// why it stopped before everything was explored

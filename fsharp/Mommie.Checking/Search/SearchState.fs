@@ -66,6 +66,9 @@ type SearchState(common: Common, spill: Spill) =
     /// A violation found by the auxiliary search, which becomes the result.
     member val Beside: Found option = None with get, set
 
+    /// The latest census between levels.
+    member val Census: Census.Census option = None with get, set
+
 /// The sum of a counter over all workers.
 let total (s: SearchState) (counter: Worker -> int64) : int64 = Seq.sumBy counter s.Workers
 

@@ -193,6 +193,7 @@ let private result (emitted: Emit.ModelEmission) (report: Report) verdict proper
         ByWalk = false
         Unmet = []
         Spent = []
+        Explosion = None
         CollisionProbability = min 1.0 (float report.Distinct * float report.Generated / 18446744073709551616.0)
         Diagnostics =
             Diagnostic.sort (
@@ -545,6 +546,7 @@ let checkModel (options: TlcOptions) (tools: Tools) (emitted: Emit.ModelEmission
         ByWalk = false
         Unmet = []
         Spent = []
+        Explosion = None
         CollisionProbability = results |> List.sumBy _.CollisionProbability |> min 1.0
         Diagnostics = results |> List.collect _.Diagnostics |> Diagnostic.sort
     }

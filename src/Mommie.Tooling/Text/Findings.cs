@@ -69,7 +69,9 @@ internal static class Findings
             Severity.Warning,
             model.Span,
             $"MODEL {model.Name} is undecided: {model.Reason ?? "the search did not end"}",
-            Help(model)
+            model.Suggestions.Count > 0
+                ? $"Shrink the MODEL with one of: {string.Join(" ", model.Suggestions.Select(s => s.Line))}"
+                : Help(model)
         );
 
     /// <summary>What would decide a MODEL whose search did not end; null where nothing is known.</summary>
@@ -80,7 +82,9 @@ internal static class Findings
         var smaller = model.Limits.Any(l => l.Text.StartsWith("liars", StringComparison.Ordinal))
             ? "restrict what liars say (LIES X x {{ ... }}), use a smaller INT or fewer members"
             : "use a smaller INT, fewer calls or fewer members";
-        return $"--simulate 10000 looks for violations by random walks; to exhaust the MODEL, {smaller}.";
+        return model.Suggestions.Count > 0
+            ? "--simulate 10000 looks for violations by random walks."
+            : $"--simulate 10000 looks for violations by random walks; to exhaust the MODEL, {smaller}.";
     }
 
     /// <summary>Transitions that never fired: a trigger that is never true checks nothing.</summary>

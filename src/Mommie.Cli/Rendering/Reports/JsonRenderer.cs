@@ -289,6 +289,32 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         }
 
         json.WriteNumber("collisionProbability", m.CollisionProbability);
+        WriteExplosion(json, m);
+    }
+
+    private static void WriteExplosion(Utf8JsonWriter json, ModelReport m)
+    {
+        List(
+            json,
+            "largest",
+            m.Largest,
+            c =>
+            {
+                json.WriteString("kind", c.Kind);
+                json.WriteString("name", c.Name);
+                json.WriteNumber("values", c.Values);
+            }
+        );
+        List(
+            json,
+            "suggestions",
+            m.Suggestions,
+            s =>
+            {
+                json.WriteString("line", s.Line);
+                json.WriteBoolean("replaces", s.Replaces);
+            }
+        );
     }
 
     private static void WriteSimulation(Utf8JsonWriter json, Api.Simulation? s)

@@ -59,8 +59,22 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
             );
         if (m.Verdict == ModelVerdict.Undecided)
             yield return new("undecided", m.Reason ?? "the search did not end", IsWarning: true);
+        yield return new("largest", string.Join(", ", m.Largest.Select(Describe)));
+        foreach (var suggestion in m.Suggestions)
+            yield return new(suggestion.Replaces ? "shrink to" : "shrink with", suggestion.Line);
         if (Findings.Help(m) is { } help)
             yield return new("try", help);
+    }
+
+    private static string Describe(StateComponent c)
+    {
+        var name = c.Kind switch
+        {
+            "variable" => c.Name,
+            "published" or "known" => $"{c.Kind} {c.Name}",
+            _ => $"{c.Kind} of {c.Name}",
+        };
+        return $"{name} ({Words.Count(c.Values, "value")})";
     }
 
     private static string HowToWiden(ModelReport m, string bound) =>

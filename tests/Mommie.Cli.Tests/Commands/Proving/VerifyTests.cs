@@ -119,6 +119,22 @@ public sealed class VerifyTests
     }
 
     [Fact]
+    public void A_search_that_stops_early_says_what_is_large_and_how_to_shrink_it()
+    {
+        string[] arguments = ["verify", "-", "--max-states", "4", "--no-reduce", "lazy"];
+        var text = Tool.RunWith(Holding, arguments).Output;
+        Assert.Matches(@"largest.* Node\.count \(\d values\)", text);
+        Assert.Matches("shrink to.* INPUT add AT MOST 1;", text);
+        using var json = JsonDocument.Parse(Tool.RunWith(Holding, [.. arguments, "--format", "json"]).Output);
+        var model = json.RootElement.GetProperty("models")[0];
+        Assert.Equal("Node.count", model.GetProperty("largest")[0].GetProperty("name").GetString());
+        Assert.Contains(
+            model.GetProperty("suggestions").EnumerateArray(),
+            s => s.GetProperty("line").GetString() == "INPUT add AT MOST 1;" && s.GetProperty("replaces").GetBoolean()
+        );
+    }
+
+    [Fact]
     public void An_interrupted_run_is_undecided()
     {
         using var interrupt = new CancellationTokenSource();

@@ -1,0 +1,65 @@
+/// The state components that took the most values in a search.
+module internal Mommie.Checking.Explosion.Components
+
+open System.Collections.Generic
+open Mommie.Core.Semantics.Value
+open Mommie.Core.Semantics.World
+open Mommie.Checking.Result
+open Mommie.Checking.Search.Census
+
+/// The kind, name and place of each component of a node that the program has a name for.
+let private ofNode (node: Instance) : (string * string * int) list =
+    let qualify (name: string) : string = node.Plan.Node.Role + "." + name
+
+    [
+        for i, variable in List.indexed node.Plan.Node.Variables do
+            "variable", qualify variable.Name, node.Base + i
+        for i, input in List.indexed node.Plan.Inputs do
+            "calls", qualify input, node.Calls[i]
+        for i, transition in List.indexed node.Plan.Transitions do
+            "firings", qualify transition.Transition.Name, node.Fired[i]
+        for i, recordType in List.indexed node.Plan.Tracked do
+            "known", qualify recordType, node.Known[i]
+        "history", node.Plan.Node.Role, node.History
+    ]
+    |> List.filter (fun (_, _, place) -> place >= 0)
+
+let private distinctValues (census: Census) (group: int) (slot: int) : int64 =
+    let hashes = HashSet<uint64>()
+
+    for number in 0 .. census.Counts[group] - 1 do
+        let value = census.Store.Interner(group).Value(number).[slot]
+
+        if not (isAbsent value) then
+            hashes.Add value.Hash |> ignore
+
+    int64 hashes.Count
+
+/// The four components with the most distinct values at one principal, largest first.
+let largest (census: Census) : Component list =
+    let layout = census.Store.Layout
+    let world = layout.World
+
+    let at (place: int) : int64 =
+        distinctValues census (layout.GroupOf place) (layout.SlotOf place)
+
+    [
+        for node in world.Instances do
+            for kind, name, place in ofNode node do
+                kind, name, at place
+        for published in world.PublishedAt do
+            for g in layout.Publishers published.Value do
+                "published", published.Key, distinctValues census g.Index (layout.PublishedSlot(g, published.Value))
+        if layout.Oracle >= 0 then
+            "results", "EXTERN", at Place.oracle
+    ]
+    |> List.filter (fun (_, _, values) -> values > 1L)
+    |> List.sortBy (fun (kind, name, values) -> -values, kind <> "variable", name, kind)
+    |> List.distinctBy (fun (kind, name, _) -> kind, name)
+    |> List.truncate 4
+    |> List.map (fun (kind, name, values) ->
+        {
+            Kind = kind
+            Name = name
+            Values = values
+        })
