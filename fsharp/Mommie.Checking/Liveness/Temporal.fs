@@ -93,6 +93,7 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
     let world = started.World
     let live = world.Plan.Live.Value
     let machine = LiveMachine started
+    machine.Tracing <- true
     let turn = lasso.Way |> List.fold (fun _ h -> h.To) lasso.Start
     let states = turn :: (lasso.Cycle |> List.map _.To) |> List.distinct
     let done' = lasso.Cycle |> List.map _.Does |> Set.ofList
@@ -123,6 +124,9 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
     for s in states do
         let state = graph.States[s]
 
+        let retired (d: Duty) : string option =
+            RetireBlame.explain world graph lasso state world.Instances[d.Instance] machine.Details.Used
+
         machine.Successors(
             state,
             MoveVisit(fun move successor _ ->
@@ -147,9 +151,16 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
                                     sprintf "the duration %s is not FAIR" delay.Duration
                                 | _ when fingerprint successor = fingerprint state -> "firing it changes nothing"
                                 | _ ->
-                                    "it needs statements that nobody has to deliver: a liar's, a crashed node's, one only audited, or one whose UNTIL holds"
+                                    retired d
+                                    |> Option.defaultValue
+                                        "it needs statements that nobody has to deliver: a liar's, a crashed node's, one only audited, or one whose UNTIL holds"
 
                             say ("never: " + node + "." + t.Name) why
+                | ValueSome d when d.Kind = StepKind.Deliver ->
+                    let instance = world.Instances[d.Instance]
+
+                    retired d
+                    |> Option.iter (say $"never: {instance.Principal.Text} gets {instance.Plan.Tracked[d.Transition]}")
                 | _ -> ())
         )
 

@@ -298,19 +298,25 @@ type Decoder(world: World, emitted: Emit.ModelEmission) =
                                 (decode (TRecord recordName) (fieldOf h "rec")))
                         |> set))
 
-        for r in program.Records do
-            match world.PublishedAt.TryGetValue r.Name with
-            | true, place ->
-                s[place] <-
-                    setItems (find ("published " + r.Name))
-                    |> List.map (fun st ->
-                        Pool.statement
-                            (principalOf (fieldOf st "by"))
-                            (setItems (fieldOf st "to") |> List.map principalOf |> set)
-                            (setItems (fieldOf st "aud") |> List.map principalOf |> set)
-                            (decode (TRecord r.Name) (fieldOf st "rec")))
-                    |> set
-            | _ -> ()
+        let statement (recordName: string) (st: TlcValue) : Value =
+            Pool.statement
+                (principalOf (fieldOf st "by"))
+                (setItems (fieldOf st "to") |> List.map principalOf |> set)
+                (setItems (fieldOf st "aud") |> List.map principalOf |> set)
+                (decode (TRecord recordName) (fieldOf st "rec"))
+
+        for KeyValue(recordName, place) in world.PublishedAt do
+            s[place] <-
+                setItems (find ("published " + recordName))
+                |> List.map (statement recordName)
+                |> set
+
+        for KeyValue(recordName, place) in world.RetiredAt do
+            s[place] <-
+                setItems (find (Retires.key recordName))
+                |> List.map (fun r ->
+                    Retiring.entry (principalOf (fieldOf r "at")) (statement recordName (fieldOf r "stm")))
+                |> set
 
         s
 

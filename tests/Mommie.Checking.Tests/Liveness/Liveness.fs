@@ -168,36 +168,6 @@ let private known =
             expect "holds" (asking "" answered (retiring "PUBLISH [ME, c, NOONE] Answer();"))
             expect "violated" (asking "" answered (retiring ""))
         }
-        test "what the issuer may have retired is not" {
-            let text =
-                (promising "").Replace("p <- TRUE;", "p <- TRUE; RETIRE [_, ME, NOONE] X;")
-
-            Expect.stringStarts (word (check text)) "undecided" "its duty to deliver has ended"
-        }
-        test "a quorum does not count on what was retired" {
-            // Two liars are left for Both whomever One has retired, so that it never uses what is retired; but they need not say anything.
-            let text =
-                "PROGRAM T
-ROLE Client C;
-ROLE Server S;
-FAULTS { C BYZANTINE AT MOST 3; }
-RECORD Ready { }
-NODE Client IN C {
-  VAR Bool said <- FALSE;
-  TRANSITION Say WHERE !said @@{ said <- TRUE; PUBLISH [ME, S, NOONE] Ready(); @@}
-}
-NODE Server IN S {
-  VAR Bool one <- FALSE;
-  VAR Bool both <- FALSE;
-  TRANSITION One WHEN [c C == 1, ME, NOONE] Ready r WHERE !one @@{ one <- TRUE; RETIRE [c, ME, NOONE] Ready; @@}
-  TRANSITION Both WHEN [C >= 2, ME, NOONE] Ready WHERE one @@{ both <- TRUE; @@}
-}
-PROPERTY P : FORALL s IN S : EVENTUALLY s.both
-MODEL m { C = {c1, c2, c3, c4, c5};  S = {s1};  FAULTY = {c3, c4, c5}; }
-"
-
-            Expect.stringStarts (word (check text)) "undecided" "one honest client is left"
-        }
         test "EVENTUALLY TIMELY: what was promised arrives in time" {
             expect "holds" (repeated "EVENTUALLY TIMELY d : FORALL c IN C : c.asked LEADSTO c.answered")
         }

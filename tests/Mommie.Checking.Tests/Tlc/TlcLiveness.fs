@@ -205,6 +205,20 @@ let private periodic: Test list =
             }
     ]
 
+let private retiring: Test list =
+    [
+        for name, text, expected in RetireLiveness.cases do
+            known name text [ expected ]
+        for seed in 1 .. Tier.pick 4 200 do
+            test $"random program with RETIRE {seed}" {
+                let words =
+                    agree 2_000L $"random program with RETIRE {seed}" (RetireLiveness.generate seed)
+
+                if words |> List.forall (fun w -> w.StartsWith "undecided") then
+                    skiptest "the embedded checker does not decide it"
+            }
+    ]
+
 /// What TLC would print of a run that is not fair: the client asks, and then nothing happens, though the server owes an answer.
 let private starving =
     let state n action asked calls published =
@@ -238,6 +252,7 @@ let tests =
         "TLC agrees on liveness"
         (programs
          @ periodic
+         @ retiring
          @ large
          @ [
              for name, words in

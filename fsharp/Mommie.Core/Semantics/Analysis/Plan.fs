@@ -107,8 +107,10 @@ type NodePlan =
         Tracked: string list
         /// Of the tracked record types those whose statements arrive by steps of their own, so that triggers on them read what is
         /// held: all with *deliver* off; in the machine for a temporal property those that the node looks at otherwise than in a
-        /// WHEN, an ANDWHEN or an UNTIL; none in the reduced machine.
+        /// WHEN, an ANDWHEN or an UNTIL, and `RetirePlan.Recurring`; none in the reduced machine.
         Explicit: Set<string>
+        /// the tracked record types whose statements a RETIRE removes from `known`; only in the machine for a temporal property
+        Drops: Set<string>
         /// for each tracked record type, the forms in which a lie is taken in by an intake
         LieForms: Map<string, LieForm list>
         /// record types of which INIT may take in statements (it looks at them in its body)
@@ -122,8 +124,7 @@ type Liveness =
         Property: Property
         /// record types that some PUBLISH of the program publishes UNTIL something: which of them are promised is state
         Until: Set<string>
-        /// record types whose promises a RETIRE may end: nothing is taken to be promised of them (`endsNoPromise` says which are not)
-        Retired: Set<string>
+        Retire: RetirePlan.RetirePlan
         /// what the property's counterexamples may owe to a promise that is not counted, as sentences; empty: nothing
         Unheeded: string list
     }
@@ -290,6 +291,7 @@ let private closed (e: Expr) =
 
 let private nodePlan
     live
+    (retire: RetirePlan.RetirePlan)
     (reductions: Set<Reduction>)
     isDefined
     (program: Program)
@@ -318,9 +320,12 @@ let private nodePlan
     let tracked = recordsOf (fun l -> not deliver || l.Sense <> Polarity.Sense.Positive)
 
     let explicitly =
-        if not (reductions.Contains Deliver) then tracked
-        elif live then recordsOf (fun l -> not l.IsTrigger)
-        else Set.empty
+        if not (reductions.Contains Deliver) then
+            tracked
+        elif live then
+            recordsOf (fun l -> not l.IsTrigger || retire.Recurring.Contains l.Pattern.Record)
+        else
+            Set.empty
 
     let intake (own: Polarity.Look list) =
         if deliver then
@@ -402,6 +407,7 @@ let private nodePlan
             |> List.filter reacting.Contains
         Tracked = inOrder tracked
         Explicit = explicitly
+        Drops = tracked |> Set.filter (fun r -> retire.Dropping.Contains(node.Role, r))
         LieForms = tracked |> Set.toList |> List.map (fun r -> r, forms r) |> Map.ofList
         InitIntake = intake ofInit
         Transitions = List.map fst plans
@@ -493,57 +499,8 @@ let private describe (leftOut: Sinks.LeftOut) =
     | [] -> []
     | names -> [ "nothing checked depends on " + String.concat ", " names + ": left out" ]
 
-/// Whether a promise of the record type stands although the node retires statements of it: the node is their receiver, and will not need them. That it
-/// does not is checked on the reduced machine, of triggers whose instance says which statement of whom they use; others may be enabled there by somebody
-/// whose statement never has to arrive, so it says nothing of them. What is cited may come again.
-let private endsNoPromise (program: Program) (record: string) (node: Node) : bool =
-    let publishes (n: Node) =
-        Walk.nodeStatements n
-        |> List.exists (fun s ->
-            match s.Node with
-            | PublishStatement p -> p.RecordType = record
-            | _ -> false)
-
-    // Roles are disjoint but for those below the same one.
-    let rec top role =
-        match program.Roles |> List.tryFind (fun (r: Role) -> r.Name = role) with
-        | Some { Parent = Some parent } -> top parent
-        | _ -> role
-
-    let isCited =
-        program.Nodes
-        |> List.collect Walk.nodeStatements
-        |> List.exists (fun s ->
-            match s.Node with
-            | PublishStatement p -> Walk.citedPatterns p |> List.exists (fun c -> c.Record = record)
-            | _ -> false)
-
-    let saysWhich (l: Polarity.Look) =
-        l.IsTrigger
-        && (match l.Pattern.Issuer, l.Pattern.Binder with
-            | (OneOf _ | ThePrincipal _), Some { Type = TRecord _ } -> true
-            | _ -> false)
-
-    let ofInit, ofTransitions = Polarity.ofNode node
-
-    not isCited
-    && program.Nodes
-       |> List.forall (fun n -> not (publishes n) || top n.Role <> top node.Role)
-    && ofInit @ List.collect snd ofTransitions @ Polarity.ofUntil node
-       |> List.forall (fun l -> l.Pattern.Record <> record || saysWhich l)
-
-let private liveness (program: Program) (property: Property) : Liveness =
+let private liveness (program: Program) (retire: RetirePlan.RetirePlan) (property: Property) : Liveness =
     let statements = program.Nodes |> List.collect Walk.nodeStatements
-
-    let retired =
-        program.Nodes
-        |> List.collect (fun n ->
-            Walk.nodeStatements n
-            |> List.choose (fun s ->
-                match s.Node with
-                | Retire p when not (endsNoPromise program p.Record n) -> Some p.Record
-                | _ -> None))
-        |> Set.ofList
 
     let cites =
         statements
@@ -561,13 +518,12 @@ let private liveness (program: Program) (property: Property) : Liveness =
                 | PublishStatement p when p.Until.IsSome -> Some p.RecordType
                 | _ -> None)
             |> Set.ofList
-        Retired = retired
+        Retire = retire
         Unheeded =
             [
                 if cites then
                     yield "that what is CITED reaches who holds the statement citing it"
-                for r in retired do
-                    yield sprintf "that %s is promised until it is RETIREd" r
+                yield! retire.Unheeded
             ]
     }
 
@@ -651,9 +607,15 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (progra
     let externs = not model.ExternFree && not (List.isEmpty (answeredBy Interpreted))
     let chosen = answeredBy Choice @ (if externs then answeredBy Interpreted else [])
 
+    let retire =
+        if live.IsSome then
+            RetirePlan.make program
+        else
+            RetirePlan.none
+
     let nodes =
         program.Nodes
-        |> List.map (nodePlan live.IsSome reductions isDefined program kinds)
+        |> List.map (nodePlan live.IsSome retire reductions isDefined program kinds)
 
     let looked = nodes |> List.map (fun (_, l, _) -> l) |> Set.unionMany
 
@@ -746,7 +708,7 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (progra
         Looked = looked
         Junk = junk
         Nodes = nodes |> List.map (fun (n, _, _) -> remembering n)
-        Live = live |> Option.map (liveness program)
+        Live = live |> Option.map (liveness program retire)
         Invariants = invariants
         Temporal = temporal
         Bounds = bounds model byzantine externs junk @ describe leftOut

@@ -61,7 +61,7 @@ let owed (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) (idle: 
         | Some(input, _) -> isWaitedFor e input
         | None -> true
 
-    if not (mustEnd && mustTake) then
+    if not (mustEnd && mustTake) || live.Retire.NeverDue.Contains(role, t.Name) then
         None
     else
         e.Names.StartDefinition()

@@ -181,6 +181,7 @@ let private operatorSections
                 "uses"
                 "offered"
                 "fading"
+                "republished"
                 "promised"
                 "sure"
             ]

@@ -154,6 +154,9 @@ let allocate (e: Emission) =
         named e (Key.state ("published " + record)) ("published" + legal record)
         |> ignore
 
+    for record in Retires.records e do
+        named e (Key.state (Retires.key record)) ("retired" + legal record) |> ignore
+
     for site in Promises.sites e do
         named e (Key.state site.Key) ("promised" + legal site.Publish.RecordType)
         |> ignore

@@ -171,6 +171,9 @@ let stateVariables (e: Emission) : StateVariable list =
                             ""))
                     (Function([ bound (e.Names.Fresh "self") (honest e site.Role) ], Set []))
 
+        for record in Retires.records e do
+            yield variable (Retires.key record) $"who has retired which {record} statement" (Set [])
+
         for record in e.Plan.Published do
             yield variable ("published " + record) $"the {record} statements of honest issuers" (Set [])
         if e.Plan.Crashes then

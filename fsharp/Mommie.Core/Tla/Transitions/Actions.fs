@@ -190,7 +190,7 @@ let private action
         (intake |> List.map (fun (r, _, held) -> r, held))
         @ (heldAfter |> List.map (fun (r, name, _) -> r, Name name))
 
-    let run = run t.Body (start t.Body after)
+    let run = run t.Body (Retires.withHeld (start t.Body after))
 
     let inner =
         finish

@@ -100,13 +100,14 @@ and private step (s: Statement) (r: Run) : Run =
             Pool = Map.add key (Infix("\\cup", pool em r key, Set [ statement ])) r.Pool
         }
         |> promise p
+        |> Retires.publish p.RecordType statement
     | Emit(_, args) ->
         // What is emitted is not state, but an argument without a value ends the run.
         snd (arguments args r)
     | Assert e ->
         let r = settle [ e ] r
         add (Checked(check (expr r.Scope e) "ASSERT failed" em s.Span)) r
-    | Retire _ -> r
+    | Retire p -> Retires.retire p r
 
 and private branch (condition: MExpr) a b (r: Run) : Run =
     let em = r.Scope.Emission

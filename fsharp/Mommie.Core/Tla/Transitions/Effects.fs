@@ -94,9 +94,10 @@ let offered (e: Emission) (role: string) (record: string) self =
     Apply(e.Demand("offered " + role + " " + record, "Offered" + legal record), [ self ])
 
 /// Whether a node holds what it publishes to itself at once: in the machine for a temporal property only what would arrive by a step of its own, since
-/// anything else is sure for good.
+/// anything else is sure without that. Of a type that the node drops, the body sees to it (`Retires`).
 let private takesInOwn (e: Emission) (node: Plan.NodePlan) (record: string) =
-    e.Plan.Live.IsNone || node.Explicit.Contains record
+    e.Plan.Live.IsNone
+    || node.Explicit.Contains record && not (node.Drops.Contains record)
 
 /// What is common to a firing and to INIT: the body's items, the updates and what stays the same.
 let finish
@@ -149,6 +150,7 @@ let finish
 
     let known =
         node.Tracked
+        |> List.filter (fun record -> not (run.Pool.ContainsKey(knownName role record)))
         |> List.choose (fun record ->
             let name = stateName e (knownName role record)
 

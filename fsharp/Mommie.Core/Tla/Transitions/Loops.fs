@@ -69,7 +69,7 @@ let private orderFree (em: Emission) role (b: Binder) (body: Statement list) =
             | _ -> false
         | AssignAt(_, k, e) -> ownKey k && clean k && clean e
         | PublishStatement p -> List.forall clean [ p.Verifiers; p.Auditors; p.Record ]
-        | Retire _ -> true)
+        | Retire p -> not (Retires.isEffective em role p.Record))
 
 let private mayFail (item: Item) : bool = item.IsChecked || item.IsNeeded
 

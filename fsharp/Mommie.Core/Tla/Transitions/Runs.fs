@@ -29,7 +29,7 @@ type Item =
 type Run =
     {
         Scope: Scope
-        /// by component: what was published, and what was promised, where that changed
+        /// by component: what was published, promised, retired or dropped, where that changed
         Pool: Map<string, Expr>
         /// by EXTERN: the answers chosen so far, where that changed
         Oracles: Map<string, Expr>

@@ -9,7 +9,10 @@ open Mommie.Core.Tla.Scope
 open Mommie.Core.Tla.Operators
 
 let private live (e: Emission) = e.Plan.Live.Value
-let private isRetired (e: Emission) record = (live e).Retired.Contains record
+
+let private isRetired (e: Emission) record =
+    (live e).Retire.Retirable.Contains record
+
 let private isUntil (e: Emission) record = (live e).Until.Contains record
 
 /// Whether what a pattern with this slot uses of the record type may have to be remembered: where not, it is all sure for good.
@@ -71,7 +74,14 @@ let definition (e: Emission) (l: Letters) (words: string array) : Definition opt
 
         let arriving =
             match published e record with
-            | Some statements when not (isRetired e record) ->
+            | Some statements when not ((live e).Retire.Unpromised.Contains record) ->
+                let unretired =
+                    [
+                        if (live e).Retire.Retires record then
+                            for principal in [ Field(st, "by"); Name n ] do
+                                negate (isIn (Retires.entry principal st) (Name(stateName e (Retires.key record))))
+                    ]
+
                 let arrives =
                     if e.Plan.Crashes || isUntil e record then
                         [
@@ -93,7 +103,9 @@ let definition (e: Emission) (l: Letters) (words: string array) : Definition opt
                             "rec", Field(st, "rec")
                         ],
                     [
-                        bound stm (Filter(bound stm statements, conj (isIn (Name n) (Field(st, "to")) :: arrives)))
+                        bound
+                            stm
+                            (Filter(bound stm statements, conj (isIn (Name n) (Field(st, "to")) :: unretired @ arrives)))
                     ]
                 )
             | _ -> Set []
@@ -102,6 +114,22 @@ let definition (e: Emission) (l: Letters) (words: string array) : Definition opt
         |> commented
             [
                 $"The {record} statements that n holds, or that are promised to it and so arrive."
+            ]
+    | "republished" ->
+        let retired, r = e.Names.Fresh "retired", e.Names.Fresh "r"
+        let byIssuer = Retires.entry (Field(Name s, "by")) (Name s)
+
+        define
+            name
+            [ retired; s ]
+            (If(
+                isIn byIssuer (Name retired),
+                Filter(bound r (Name retired), negate (equal (Field(Name r, "stm")) (Name s))),
+                Name retired
+            ))
+        |> commented
+            [
+                "What stays retired when S is published: if its issuer had retired it, it is sent to everyone again."
             ]
     | "promised" ->
         let record = words[1]

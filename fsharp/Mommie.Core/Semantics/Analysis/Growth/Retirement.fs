@@ -68,7 +68,7 @@ let ofReceived (program: Program) (node: Node) (record: string) : Pattern list =
     |> List.filter (fun p -> sitesOf program record |> List.forall (_.Publish >> admits p))
 
 /// The role that is a subset of no other, and of which this one is a subset.
-let rec private rootRole (program: Program) (role: string) : string =
+let rec rootRole (program: Program) (role: string) : string =
     match program.Roles |> List.tryFind (fun r -> r.Name = role) with
     | Some { Parent = Some parent } -> rootRole program parent
     | _ -> role

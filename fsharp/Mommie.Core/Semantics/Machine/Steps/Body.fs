@@ -230,11 +230,26 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
             | Some live when live.Until.Contains p.RecordType -> Some(Promise.make scope scope.Node.Value.Node p)
             | _ -> None
 
+        let retired =
+            match world.RetiredAt.TryGetValue p.RecordType with
+            | true, place -> ValueSome place
+            | _ -> ValueNone
+
+        // A later RETIRE of the same body must find the node's own copy.
+        let holdsAtOnce =
+            scope.Node.Value.Drops.Contains p.RecordType
+            && scope.Node.Value.Explicit.Contains p.RecordType
+
         fun ctx ->
             let v = verifiers ctx
             let a = auditors ctx
             let x = record ctx
-            ctx.State.Publish(place, Pool.statement ctx.Me v a x)
+            let statement = Pool.statement ctx.Me v a x
+            ctx.State.Publish(place, statement)
+
+            match retired with
+            | ValueSome place -> Retiring.republish ctx place statement
+            | ValueNone -> ()
 
             match promise with
             | Some make ->
@@ -243,6 +258,9 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
             | None -> ()
 
             match tracked with
+            | Some k when holdsAtOnce && contains v ctx.Me ->
+                let known = ctx.Instance.Known[k]
+                ctx.State[known] <- add ctx.State[known] (Pool.held ctx.Me true a x)
             | Some k when contains v ctx.Me -> ctx.OwnHeld.Add(struct (k, Pool.held ctx.Me true a x))
             | _ -> ()
     | Emit(name, args) ->
@@ -289,4 +307,8 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
 
             let place = ctx.Instance.Retired
             ctx.State[place] <- union ctx.State[place] (set found)
-    | Retire _ -> ignore
+    | Retire p ->
+        match world.Plan.Live with
+        | Some live when live.Retire.Effective.Contains(scope.Node.Value.Node.Role, p.Record) ->
+            Retiring.compile compiler scope p
+        | _ -> ignore

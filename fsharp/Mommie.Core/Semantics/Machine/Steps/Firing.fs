@@ -309,6 +309,9 @@ type Firing(started: Started) =
             ctx.Answers.Clear()
             prepare next
 
+            for k in 0 .. instance.Known.Length - 1 do
+                next[instance.Known[k]] <- held[k]
+
             let failure =
                 try
                     body ctx
@@ -327,9 +330,6 @@ type Firing(started: Started) =
             let next = ctx.State
 
             if failure.IsNone then
-                for k in 0 .. instance.Known.Length - 1 do
-                    next[instance.Known[k]] <- held[k]
-
                 for struct (k, h) in ctx.OwnHeld do
                     if keeps k then
                         next[instance.Known[k]] <- add next[instance.Known[k]] h

@@ -108,10 +108,9 @@ type LiveMachine(started: Started) =
     let isExplicit (instance: Instance) k =
         instance.Plan.Explicit.Contains(recordAt instance k)
 
-    /// Whether the issuer of a published statement still sees to it that it arrives.
+    /// Whether the issuer of a published statement that it has not retired still sees to it that it arrives.
     let promised (state: State) (record: string) (s: Value) =
         not (contains state[Place.crashed] (Pool.issuer s))
-        && not (live.Retired.Contains record)
         && (not (live.Until.Contains record)
             || world.Instances
                |> Array.exists (fun i ->
@@ -125,23 +124,26 @@ type LiveMachine(started: Started) =
         let record = recordAt instance k
 
         match world.PublishedAt.TryGetValue record with
-        | true, place ->
+        | true, place when not (live.Retire.Unpromised.Contains record) ->
             let arriving =
                 state[place].Items
                 |> Array.filter (fun s ->
                     contains (Pool.verifiers s) n
-                    && (Value.Same(Pool.issuer s, n) && not (live.Retired.Contains record)
-                        || promised state record s))
+                    && not (Retiring.hasRetired world state record n s)
+                    && not (Retiring.hasRetired world state record (Pool.issuer s) s)
+                    && (Value.Same(Pool.issuer s, n) || promised state record s))
                 |> Array.map (Pool.asHeld n)
 
             union state[instance.Known[k]] (set arriving)
         | _ -> state[instance.Known[k]]
 
+    let retirable = live.Retire.Retirable
+
     /// Whether a statement used is sure for good: then nobody needs to remember that it was used.
     let forGood (instance: Instance) (state: State) (u: Used) =
         not u.Lie
         && u.Mine
-        && not (live.Retired.Contains u.Record)
+        && not (retirable.Contains u.Record)
         && (Value.Same(u.Issuer, instance.Principal)
             || not (live.Until.Contains u.Record)
                && not (contains state[Place.mayCrash] u.Issuer))
@@ -455,6 +457,7 @@ type LiveMachine(started: Started) =
                     for t in owed[instance.Plan.Node.Role] do
                         let fair =
                             (t.Plan.Transition.Delay.IsNone || isDelay live.Property.Fair t)
+                            && not (live.Retire.NeverDue.Contains(instance.Plan.Node.Role, t.Plan.Transition.Name))
                             && (t.Input < 0
                                 || instance.Queues[t.Input] >= 0
                                    && state[instance.Queues[t.Input]].Items.Length > 0)

@@ -104,6 +104,8 @@ type World =
         InstanceOf: Dictionary<struct (string * string), Instance>
         /// by record type: the place of its published statements
         PublishedAt: Dictionary<string, int>
+        /// by record type, in the machine for a temporal property: the place of its component `retired` (see `Retiring`)
+        RetiredAt: Dictionary<string, int>
         /// the number of components of a state that count; behind them stand the statements retired, where the program has RETIRE
         Counted: int
         /// the number of all components
@@ -165,6 +167,12 @@ let make (plan: Plan) : World =
             || (lieSteps && List.contains r.Name plan.Looked)
         then
             publishedAt[r.Name] <- take ()
+
+    let retiredAt = Dictionary<string, int>()
+
+    for record in plan.Published do
+        if plan.Live |> Option.exists (fun live -> live.Retire.Retires record) then
+            retiredAt[record] <- take ()
 
     let queued input =
         match plan.Live with
@@ -258,6 +266,7 @@ let make (plan: Plan) : World =
         Instances = instances.ToArray()
         InstanceOf = instanceOf
         PublishedAt = publishedAt
+        RetiredAt = retiredAt
         Counted = counted
         Size = next
         Retires = retires

@@ -1,0 +1,209 @@
+/// RETIRE in the machine for a temporal property, as `Semantics.Retiring` defines it: one variable per record type says who has retired
+/// which statement.
+module Mommie.Core.Tla.Retires
+
+open Mommie.Core.Model
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+open Mommie.Core.Tla.Tree
+open Mommie.Core.Tla.Names
+open Mommie.Core.Tla.Scope
+open Mommie.Core.Tla.Sources
+open Mommie.Core.Tla.Expressions
+open Mommie.Core.Tla.Runs
+
+/// The key of a record type's variable.
+let key (record: string) : string = "retired " + record
+
+/// The record types that have the variable.
+let records (e: Emission) : string list =
+    e.Plan.Published
+    |> List.filter (fun record -> e.Plan.Live |> Option.exists (fun live -> live.Retire.Retires record))
+
+/// The member of that variable which says that the principal has retired the statement.
+let entry (principal: Expr) (statement: Expr) : Expr =
+    Record [ "at", principal; "stm", statement ]
+
+/// Whether the role's RETIREs of the record type change the state.
+let isEffective (e: Emission) (role: string) (record: string) : bool =
+    e.Plan.Live
+    |> Option.exists (fun live -> live.Retire.Effective.Contains(role, record))
+
+let private nodeOf (r: Run) : Plan.NodePlan =
+    Plan.nodeOf r.Scope.Emission.Plan r.Scope.Role.Value
+
+let private knownKey (r: Run) (record: string) : string = $"known {r.Scope.Role.Value}.{record}"
+
+let private write (key: string) (value: Expr) (r: Run) : Run =
+    { r with Pool = r.Pool.Add(key, value) }
+
+/// Changes the node's part of a variable; `change` is given the old value.
+let private update (key: string) (change: Expr -> Expr) (r: Run) : Run =
+    write key (Except(pool r.Scope.Emission r key, [ PathAt r.Scope.Self, change (Name "@") ])) r
+
+/// Names a variable's current value, so that it can be written twice.
+let private named (key: string) (r: Run) : Run =
+    let em = r.Scope.Emission
+
+    match pool em r key with
+    | value when isAtomic value -> r
+    | value ->
+        let name = em.Names.Fresh(stateName em key + "Now")
+        r |> add (Defined(name, value)) |> write key (Name name)
+
+/// Lets the body change what the node holds of the types that it drops, starting from what its trigger has used.
+let withHeld (r: Run) : Run =
+    ((nodeOf r).Drops, r)
+    ||> Set.foldBack (fun record r ->
+        match r.Scope.Held[record] with
+        | held when held = at (stateName r.Scope.Emission (knownKey r record)) r.Scope.Self -> r
+        | held -> update (knownKey r record) (fun _ -> held) r)
+
+/// What a PUBLISH of a type that the node retires does besides: it promises the statement anew, and the node holds its own copy.
+let publish (record: string) (statement: Expr) (r: Run) : Run =
+    let em = r.Scope.Emission
+    let node = nodeOf r
+
+    if not (isEffective em node.Node.Role record) then
+        r
+    else
+        let anew =
+            Apply(em.Demand("republished", "Republished"), [ pool em r (key record); statement ])
+
+        let r = write (key record) anew r
+
+        if node.Drops.Contains record && node.Explicit.Contains record then
+            let own =
+                Apply(em.Demand("own", "OwnStatements"), [ r.Scope.Self; Set [ statement ] ])
+
+            update (knownKey r record) (fun held -> union held own) r
+        else
+            r
+
+/// Whether a statement matches a single-issuer pattern. `mine`: the node is a verifier. A lie passes the verifier and auditor slots.
+let private matches (outer: Scope) (p: Pattern) (statement: Expr) (mine: Expr) (isLie: Expr) : Expr =
+    let em = outer.Emission
+    let issuer, record = Field(statement, "by"), Field(statement, "rec")
+
+    let locals =
+        [
+            match p.Issuer with
+            | OneOf(b, _) -> b.Name, issuer
+            | _ -> ()
+            for b in Option.toList p.Binder do
+                b.Name, record
+        ]
+
+    let value =
+        expr
+            { outer with
+                Issuer = Some issuer
+                Locals = List.foldBack (fun (name, x) -> Map.add name x) locals outer.Locals
+            }
+
+    let covers (wanted: Expr) : Expr =
+        disj
+            [
+                isLie
+                Apply(em.Demand("covers", "Covers"), [ Field(statement, "aud"); wanted ])
+            ]
+
+    conj
+        [
+            if p.Verifier.IsVerifierMe then
+                disj [ isLie; mine ]
+            match p.Issuer with
+            | ThePrincipal e -> equal issuer (value e)
+            | OneOf(_, e) -> isIn issuer (value e)
+            | _ -> ()
+            match p.Auditor with
+            | NoAuditor -> ()
+            | UniversallyAuditable -> covers (Set [ Name "ANYONE" ])
+            | AllAuditors e -> covers (value e)
+            for declared, wanted in List.zip (recordOf em.Program p.Record).Fields p.Fields do
+                match wanted with
+                | Equals e -> equal (Field(record, field declared.Name)) (value e)
+                | _ -> ()
+            for e in p.Is do
+                equal record (value e)
+            yield! List.map value p.Where
+        ]
+
+/// The published statements that the RETIRE covers: the node's own, and those that it has received, or may have.
+let private covered (p: Pattern) (r: Run) : Expr =
+    let em, self, node = r.Scope.Emission, r.Scope.Self, nodeOf r
+    let name = em.Names.Fresh "stm"
+    let part (f: string) : string * Expr = f, Field(Name name, f)
+    let mine = isIn self (Field(Name name, "to"))
+    let asHeld = Record [ part "by"; "mine", Bool true; part "aud"; part "rec" ]
+
+    let isReceived =
+        if not (node.Drops.Contains p.Record) then
+            Bool false
+        elif node.Explicit.Contains p.Record then
+            conj [ mine; isIn asHeld (At(pool em r (knownKey r p.Record), self)) ]
+        else
+            mine
+
+    Filter(
+        bound name (pool em r ("published " + p.Record)),
+        conj
+            [
+                disj [ equal (Field(Name name, "by")) self; isReceived ]
+                matches r.Scope p (Name name) mine (Bool false)
+            ]
+    )
+
+/// Removes the node's promises with an UNTIL for these statements.
+let private endPromises (record: string) (statements: Expr) (r: Run) : Run =
+    let em = r.Scope.Emission
+
+    Promises.sites em
+    |> List.filter (fun site -> Some site.Role = r.Scope.Role && site.Publish.RecordType = record)
+    |> List.fold
+        (fun r site ->
+            let name = em.Names.Fresh "promise"
+            let parts = [ for f in [ "to"; "aud"; "rec" ] -> f, Field(Name name, f) ]
+            let stays = negate (isIn (Record(("by", r.Scope.Self) :: parts)) statements)
+            update site.Key (fun promises -> Filter(bound name promises, stays)) r)
+        r
+
+/// Notes the published statements that the RETIRE covers.
+let private note (p: Pattern) (r: Run) : Run =
+    let em = r.Scope.Emission
+    let retiring, name = em.Names.Fresh "retiring", em.Names.Fresh "stm"
+    let entries = Image(entry r.Scope.Self (Name name), [ bound name (Name retiring) ])
+
+    r
+    |> add (Defined(retiring, covered p r))
+    |> write (key p.Record) (union (pool em r (key p.Record)) entries)
+    |> endPromises p.Record (Name retiring)
+
+/// Removes the matches from what the node holds.
+let private drop (p: Pattern) (r: Run) : Run =
+    let em = r.Scope.Emission
+    let name = em.Names.Fresh "stm"
+
+    let isLie =
+        if em.Plan.Byzantine then
+            isIn (Field(Name name, "by")) (byz em)
+        else
+            Bool false
+
+    let stays = negate (matches r.Scope p (Name name) (Field(Name name, "mine")) isLie)
+    update (knownKey r p.Record) (fun held -> Filter(bound name held, stays)) r
+
+/// The effect of a RETIRE.
+let retire (p: Pattern) (r: Run) : Run =
+    let em, node = r.Scope.Emission, nodeOf r
+
+    let onlyIf (condition: bool) (effect: Run -> Run) : Run -> Run = if condition then effect else id
+
+    if isEffective em node.Node.Role p.Record then
+        r
+        |> settle (Walk.patternExprs p)
+        |> onlyIf (node.Drops.Contains p.Record && node.Explicit.Contains p.Record) (named (knownKey r p.Record))
+        |> onlyIf (List.contains p.Record em.Plan.Published) (note p)
+        |> onlyIf (node.Drops.Contains p.Record) (drop p)
+    else
+        r
