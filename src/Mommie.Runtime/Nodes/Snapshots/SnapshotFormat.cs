@@ -62,7 +62,8 @@ internal sealed class SnapshotFormat(NodeCore core, CoreState state)
         var held = ReadStatements(ref reader);
         LoadTransitions(ref reader);
         Require(
-            state.Application.TryLoad(ref reader, core.Chunks) && (version == Version ? reader.TryEnd() : !reader.Rest.IsEmpty),
+            state.Application.TryLoad(ref reader, core.Chunks)
+                && (version == Version ? reader.TryEnd() : !reader.Rest.IsEmpty),
             ref reader,
             "the state of the application"
         );
