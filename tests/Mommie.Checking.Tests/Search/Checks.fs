@@ -353,6 +353,19 @@ let tests =
                 Expect.exists r.Bounds (fun b -> b.Contains "LIES restricts") "said aloud"
             }
 
+            test "a condition that is undefined only for what LIES excludes is no error" {
+                let text (condition: string) : string =
+                    program
+                        "FAULTS { R BYZANTINE AT MOST 1; }"
+                        "RECORD Order { Int k; Int n; }"
+                        "  VAR Int n <- 0;\n  TRANSITION Use WHEN [i IN R == 1, ME, NOONE] Order o {{ WHERE 2 / o.k >= 1; }} @@{ n <- o.n; @@}"
+                        "FORALL r IN HONEST(R) : r.n <= 1"
+                        ("R = {a, b}; LIES Order o {{ WHERE " + condition + "; }}")
+
+                holds (text "o.k > o.n")
+                violated (text "o.k < o.n")
+            }
+
             test "RETIRE promises that no trigger uses the statement again" {
                 let text guard citing =
                     program

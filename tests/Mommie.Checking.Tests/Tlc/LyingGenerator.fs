@@ -72,8 +72,7 @@ let private trigger (r: Random) : string * string =
         "w.s"
     | _ -> "WHEN [i R == 1, ME, R] Report {{ v == j; k == n; }} FOR Int j IN 0 .. 2", "{ j }"
 
-/// `mayFail`: the pattern divides by `w.k`. The checker evaluates that on incomplete records, even those that no LIES condition on other fields would admit.
-let private lies (r: Random) (mayFail: bool) : string =
+let private lies (r: Random) : string =
     let condition =
         pick
             r
@@ -89,8 +88,6 @@ let private lies (r: Random) (mayFail: bool) : string =
                 "l.v > 1"
                 "FALSE"
             ]
-
-    let condition = if mayFail then "l.k >= 1" else condition
 
     pick r [ ""; "LIES Report l {{ WHERE " + condition + "; }}" ]
     + pick r [ ""; ""; ""; " LIES Extra l {{ WHERE l.b; }}" ]
@@ -135,7 +132,7 @@ let generate (seed: int) : string =
             "  R = { a, b, c }; INT 0 .. 1; FAULTY = "
             + pick r [ "{ c }"; "{ c }"; "{ b, c }" ]
             + ";"
-            "  " + lies r (matched.Contains "2 / w.k >= 1")
+            "  " + lies r
             "}"
             ""
         ]

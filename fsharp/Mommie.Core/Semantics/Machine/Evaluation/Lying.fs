@@ -441,11 +441,25 @@ let search
             let i = lowest missing
             tryEach i (liar.Field(state, name, i)) fill
 
+    let rec isCompletable () : bool =
+        match every &&& ~~~there with
+        | 0L -> admitted ()
+        | missing -> tryEach (lowest missing) (liar.Field(state, name, lowest missing)) isCompletable
+
+    // An undefined condition is an error only if LIES admits some record with the fields that are set.
+    let decide (condition: Condition) : int =
+        try
+            eval condition
+        with NoValue _ when restriction.IsSome ->
+            ctx.Frame <- own
+            ctx.Issuer <- outerIssuer
+            if isCompletable () then reraise () else 0
+
     let rec go k : bool =
         if k = conditions.All.Length then
             fill ()
         else
-            match eval conditions.All[k] with
+            match decide conditions.All[k] with
             | 1 -> go (k + 1)
             | 0 -> false
             | _ ->
