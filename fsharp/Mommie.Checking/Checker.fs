@@ -418,7 +418,7 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
                 []
             else
                 plan.Temporal
-                |> List.map (fun p -> p, Liveness.Temporal.check options written world.Model p)
+                |> List.map (fun p -> p, Liveness.Stages.check options written world.Model p)
 
         let violation =
             violation |> Option.orElse (answers |> List.tryPick (fun (_, a) -> a.Violation))
@@ -535,6 +535,7 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
                                reason
                        ]
                    | _ -> [])
+                @ (if answers.IsEmpty then [] else Timeouts.describe model)
                 @ (answers |> List.collect (fun (_, a) -> a.Bounds))
             Coverage = covered
             Violation = violation

@@ -43,7 +43,7 @@ async function main() {
     },
   });
   const reserved = keywords();
-  const contextual = new Set(['DEPTH', 'FREE', 'EVERY', 'CONCAT', 'SLICE', 'GET']);
+  const contextual = new Set(['DEPTH', 'FREE', 'EXCEPT', 'EVERY', 'CONCAT', 'SLICE', 'GET']);
   let words = 0;
 
   async function colour(scope, ending) {

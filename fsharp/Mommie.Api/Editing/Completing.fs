@@ -82,7 +82,19 @@ let private keywordsOf (label: string) : string list =
     | "a statement" -> [ "IF"; "FOREACH"; "PUBLISH"; "EMIT"; "ASSERT"; "RETIRE" ]
     | "a clause"
     | "a clause or a body" -> [ "ANDWHEN"; "FOR"; "WHERE"; "UNLESS"; "AFTER"; "EVERY"; "BODY" ]
-    | "a model item" -> [ "FAULTY"; "INPUT"; "SEQ"; "INT"; "EXTERN"; "BOUND"; "CHECK"; "LIES"; "DEPTH" ]
+    | "a model item" ->
+        [
+            "FAULTY"
+            "INPUT"
+            "SEQ"
+            "INT"
+            "EXTERN"
+            "BOUND"
+            "CHECK"
+            "LIES"
+            "DEPTH"
+            "TIMELY"
+        ]
     | "a type" -> [ "PRINCIPAL"; "SET"; "SEQ"; "OPTION"; "MAP" ]
     | "an expression" -> expressions
     | "an operator" -> [ "IN"; "SUBSETEQ"; "UNION"; "INTERSECT"; "MINUS"; "LEADSTO"; "WITH" ]

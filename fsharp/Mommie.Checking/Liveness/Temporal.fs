@@ -25,6 +25,8 @@ type Answer =
     {
         Verdict: Verdict
         Violation: Violation option
+        /// the states of the violating run, if the search found one
+        Run: State list
         /// states of its machine, over all placements of faults
         States: int64
         /// what was restricted, and how it was checked, as sentences
@@ -36,7 +38,7 @@ type Answer =
     }
 
 /// More states than this are not kept in memory, where --max-states says nothing.
-let private defaultLimit = 1_000_000L
+let defaultLimit = 1_000_000L
 
 /// The run of a lasso: its steps up to the cycle, and those of the cycle.
 let private told (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Trace =
@@ -219,10 +221,12 @@ let private violation (started: Started) (graph: Graph) (case: Case) (lasso: Cyc
         Trace = told started graph lasso
     }
 
-let private answer verdict violation states bounds =
+/// An answer with nothing but a verdict, a violation, a state count and bounds.
+let answer verdict violation states bounds =
     {
         Verdict = verdict
         Violation = violation
+        Run = []
         States = states
         Bounds = bounds
         Unmet = []
@@ -246,7 +250,7 @@ let private violated (live: Liveness) (v: Violation) states how =
             how
 
 /// The first of the ways to violate the property that the graph has a fair run for.
-let private search (options: Options) (started: Started) (graph: Graph) : Violation option =
+let private search (options: Options) (started: Started) (graph: Graph) : (Violation * State list) option =
     let property = started.World.Plan.Live.Value.Property
     let cases, conditions = violations started graph.States[0] property.Formula
 
@@ -256,7 +260,9 @@ let private search (options: Options) (started: Started) (graph: Graph) : Violat
             None
         else
             Cycles.find graph conditions (automaton case.Formula)
-            |> Option.map (violation started graph case))
+            |> Option.map (fun lasso ->
+                let places = lasso.Start :: (lasso.Way @ lasso.Cycle |> List.map _.To)
+                violation started graph case lasso, List.map (Array.get graph.States) places))
 
 /// The violation of a run that was found otherwise, by its states, where there is one among these and the steps between them.
 let private among (options: Options) (started: Started) (states: State list) : Graph * Violation option =
@@ -275,7 +281,7 @@ let private among (options: Options) (started: Started) (states: State list) : G
     if graph.Stopped.IsSome then
         None
     else
-        search options started graph
+        search options started graph |> Option.map fst
 
 /// Whether `replay` accepts the run of a violation.
 let private replays (plan: Plan) (v: Violation) : bool =
@@ -365,7 +371,8 @@ let private firstWalks = 10_000L
 /// The free steps of such a walk at most.
 let walkDepth = 100
 
-let private decide (options: Options) (plan: Plan) (started: Started) : Answer =
+/// Searches the machine of a plan made by `Plan.live`. Raises `NoValue`, `TooLarge`, `Unsupported`, `Interrupted`.
+let decide (options: Options) (plan: Plan) (started: Started) : Answer =
     let live = plan.Live.Value
     let limit = defaultArg options.MaxStates defaultLimit
     let exercise = Search.Exercise.Exercise(plan.Program, [ live.Property ])
@@ -420,9 +427,10 @@ let private decide (options: Options) (plan: Plan) (started: Started) : Answer =
 
         let how =
             sprintf
-                "PROPERTY %s: %d states of its machine, crashes and promises included%s"
+                "PROPERTY %s: %d states of its %s, crashes and promises included%s"
                 live.Property.Name
                 states
+                (if live.Coarse then "coarse machine" else "machine")
                 (match arriving with
                  | [] -> ""
                  | names -> ", a step for the arrival of each " + String.concat ", " names)
@@ -433,7 +441,10 @@ let private decide (options: Options) (plan: Plan) (started: Started) : Answer =
                 States = states
                 Bounds = [ how ]
             }
-        | Some v, _ -> violated live v states [ how ]
+        | Some(v, run), _ ->
+            { violated live v states [ how ] with
+                Run = run
+            }
         | None, Some why -> answer (Verdict.Undecided(live.Property.Name + ": " + why)) None states [ how ]
         | None, None when states = 0L ->
             answer (Verdict.Undecided "no initial state is within BOUND") None states [ how ]
@@ -501,23 +512,3 @@ let confirm (options: Options) (started: Started) (states: State list) : Answer 
         | None, None -> undecided "the run found is not fair, and nothing says whether another one is"
     with Unsupported(_, message) ->
         undecided message
-
-/// Decides one temporal property of a MODEL. Never raises on account of the program.
-let check (options: Options) (program: Program) (model: Model) (property: Property) : Answer =
-    let undecided why =
-        answer (Verdict.Undecided(property.Name + ": " + why)) None 0L []
-
-    try
-        let plan = Plan.live options.Reductions program model property
-
-        if not plan.Problems.IsEmpty then
-            undecided (Plan.hinders plan)
-        else
-            match start plan with
-            | Error _ -> undecided "constants have no value"
-            | Ok started -> decide options plan started
-    with
-    | Interrupted -> undecided "cancelled"
-    | TooLarge message -> undecided message
-    | NoValue(_, message) -> undecided message
-    | Unsupported(_, message) -> undecided message

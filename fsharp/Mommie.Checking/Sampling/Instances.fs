@@ -343,6 +343,7 @@ type Synthesiser(program: Program) =
                     Lies = []
                     Externs = []
                     ExternFree = false
+                    Timely = None
                     Check = invariantNames program
                     Doc = []
                     Span = Span.none

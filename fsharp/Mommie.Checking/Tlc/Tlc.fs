@@ -263,6 +263,7 @@ let private concludeTemporal (emitted: Emit.ModelEmission) (live: Liveness) (rep
     { result emitted report verdict [ property.Name ] violation diagnostics with
         Bounds =
             plan.Bounds
+            @ Timeouts.describe model
             @ [
                 $"PROPERTY {property.Name}: {report.Distinct} states of its machine, crashes and promises included"
             ]

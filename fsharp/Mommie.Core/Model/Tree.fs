@@ -400,6 +400,14 @@ type LieRestriction =
         Conditions: Expr list
     }
 
+/// A MODEL's TIMELY line: for its PROPERTYs, these timeouts expire only when the system is idle.
+type TimelyDurations =
+    {
+        Durations: string list
+        /// how many timeouts of a run may expire early all the same
+        Except: int64
+    }
+
 /// A finite instance to check.
 type Model =
     {
@@ -428,6 +436,7 @@ type Model =
         Lies: LieRestriction list
         Externs: ExternDefinition list
         ExternFree: bool
+        Timely: TimelyDurations option
         /// the names to check, in the order of their declarations; default: all
         Check: string list
         Doc: string list

@@ -435,6 +435,8 @@ type ModelItem =
     | IntRange of Expr * Span
     /// `EXTERN FREE;`
     | ExternFree of Span
+    /// `TIMELY d, e;`, `TIMELY d, e EXCEPT n;`
+    | Timely of Name list * except: Expr option * Span
     /// `BOUND e, e;`
     | Bound of Expr list * Span
     /// `CHECK names;`

@@ -66,6 +66,7 @@ let private shape (plan: Plan.Plan) =
 
     plan.LeftOut,
     plan.Crashes,
+    (plan.Model.Timely |> Option.filter (fun _ -> plan.Live.IsSome)),
     plan.Externs,
     plan.PureChoices,
     kinds,

@@ -205,7 +205,7 @@ let private decide (limit: int64) (reductions: Set<Plan.Reduction>) (text: strin
             MaxStates = Some limit
         }
 
-    (Liveness.Temporal.check options program program.Models.Head (List.last program.Properties)).Verdict
+    (Liveness.Stages.check options program program.Models.Head (List.last program.Properties)).Verdict
 
 /// Compares the verdicts of a random program; returns those with and without its RETIREs.
 let private compareOne (seed: int) : Verdict * Verdict =

@@ -40,7 +40,7 @@ let private agree limit name text =
             let live = m.Plan.Live.Value
 
             let ours =
-                Liveness.Temporal.check { defaults with MaxStates = Some limit } program m.Plan.Model live.Property
+                Liveness.Stages.check { defaults with MaxStates = Some limit } program m.Plan.Model live.Property
 
             match ours.Verdict with
             | Verdict.Undecided why -> yield "undecided: " + why
@@ -184,7 +184,7 @@ let private periodic: Test list =
                 let property = all.Head.Plan.Live.Value.Property
 
                 let ours =
-                    Liveness.Temporal.check
+                    Liveness.Stages.check
                         { defaults with
                             MaxStates = Some 2_000L
                         }

@@ -79,7 +79,7 @@ public sealed class NameTests
                 {
                     var column = word.Index + 1;
                     var isProse = comments[line].Any(c => c.Column <= column && column < c.Column + c.Length);
-                    if (isProse || word.Value is "_" or "Int" or "Bool" or "String" or "DEPTH" or "FREE")
+                    if (isProse || word.Value is "_" or "Int" or "Bool" or "String" or "DEPTH" or "FREE" or "EXCEPT")
                         continue;
                     Assert.True(known.Contains((line, column)), $"{path}({line},{column}): {word.Value} means nothing");
                 }

@@ -468,6 +468,7 @@ let private modelItem: Gen<ModelItem> =
             expr 1 |> Gen.map (fun e -> Depth(e, at))
             expr 2 |> Gen.map (fun e -> IntRange(e, at))
             Gen.constant (ExternFree at)
+            Gen.map2 (fun ns except -> Timely(ns, except, at)) (listOf 1 3 name) (optional (expr 1))
             listOf 1 3 (expr 2) |> Gen.map (fun es -> Bound(es, at))
             listOf 1 3 name |> Gen.map (fun ns -> Check(ns, at))
             Gen.map3 (fun r x cs -> Lies(r, x, cs, at)) name name (listOf 0 3 (constraint' 2))

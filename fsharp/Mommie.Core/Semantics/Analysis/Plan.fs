@@ -125,6 +125,8 @@ type Liveness =
         /// record types that some PUBLISH of the program publishes UNTIL something: which of them are promised is state
         Until: Set<string>
         Retire: RetirePlan.RetirePlan
+        /// whether this is the abstraction of `CoarsePlan`, in which firings remember nothing that they use
+        Coarse: bool
         /// what the property's counterexamples may owe to a promise that is not counted, as sentences; empty: nothing
         Unheeded: string list
     }
@@ -519,6 +521,7 @@ let private liveness (program: Program) (retire: RetirePlan.RetirePlan) (propert
                 | _ -> None)
             |> Set.ofList
         Retire = retire
+        Coarse = false
         Unheeded =
             [
                 if cites then

@@ -268,6 +268,8 @@ let private modelItem (item: ModelItem) : Doc =
     | Depth(e, _) -> Concat [ Text "DEPTH "; expr e; Text ";" ]
     | IntRange(e, _) -> Concat [ Text "INT "; setExpr e; Text ";" ]
     | ExternFree _ -> Text "EXTERN FREE;"
+    | Timely(ns, None, _) -> Text("TIMELY " + names ns + ";")
+    | Timely(ns, Some e, _) -> Concat [ Text("TIMELY " + names ns + " EXCEPT "); expr e; Text ";" ]
     | Bound(es, _) -> Concat [ Text "BOUND "; nest (Group(commas (List.map expr es))); Text ";" ]
     | Check(ns, _) -> Text("CHECK " + names ns + ";")
     | Lies(record, binder, cs, _) -> Concat [ Text("LIES " + record.Text + " " + binder.Text + " "); constraints cs ]

@@ -164,8 +164,8 @@ let private models =
             "PROGRAM P\nROLE Node N;\nCONST Int f;\nRECORD X { Int n; }\nMODEL m { N = {a, b}; f = 1; LIES X x {{ n == *; }} }"
             "MOM2611",
             "duplicate MODEL item",
-            "FAULTY, INT and EXTERN FREE may appear once per MODEL, `INPUT i AT MOST` once per input, and `LIES X` \
-             once per record. CHECK lists each property once.",
+            "FAULTY, INT, TIMELY and EXTERN FREE may appear once per MODEL, `INPUT i AT MOST` once per input, and \
+             `LIES X` once per record. CHECK lists each property once.",
             "PROGRAM P\nROLE Node N;\nCONST Int f;\nMODEL m { N = {a, b}; f = 1; INT 0 .. 1; INT 0 .. 2; }"
             "MOM2612",
             "circular constants",
@@ -175,6 +175,10 @@ let private models =
             "duplicate FAULTS clause",
             "Each role takes at most one BYZANTINE clause and one CRASH clause.",
             "PROGRAM P\nROLE Node N;\nFAULTS { N CRASH; N CRASH AT MOST 1; }"
+            "MOM2614",
+            "EXCEPT needs a number",
+            "In a MODEL's TIMELY line, EXCEPT takes an integer literal: how many timeouts of a run may expire early.",
+            "PROGRAM P\nROLE Node N;\nDURATION d;\nMODEL m { N = {a, b}; TIMELY d EXCEPT 1 + 1; }"
         ]
 
 let private warnings =

@@ -49,6 +49,8 @@ type private Lasting =
         Steps: Live.Step list
         /// every step that somebody owes
         Owed: Live.Step list
+        /// the steps that hold off TIMELY timeouts while they are due
+        Work: Live.Step list
         /// for transitions with a duration named after EVENTUALLY TIMELY: the name of the transition, and it where it is in time
         Timely: (string * Definition) list
         /// for periodic transitions with a FAIR duration: whether an instance can fire without effect
@@ -62,11 +64,14 @@ let private lasting (e: Emission) all (n: Plan.NodePlan) (start: Definition list
             Node = n
             Steps = []
             Owed = []
+            Work = []
             Timely = []
             Idle = []
         }
     | Some live ->
-        let steps = Live.ends e all n @ Live.arrivals e all n @ Live.calls e all n
+        let ends = Live.ends e all n
+        let arrivals = Live.arrivals e all n
+        let steps = ends @ arrivals @ Live.calls e all n
 
         let idle =
             n.Transitions
@@ -90,17 +95,25 @@ let private lasting (e: Emission) all (n: Plan.NodePlan) (start: Definition list
                 actions
                 idle
 
+        let starts = List.map (Live.init e n) start
+
+        let work =
+            List.zip n.Transitions fired
+            |> List.filter (fun (t, _) -> Timeouts.isWork e.Plan t.Transition)
+            |> List.map snd
+
         {
             Node = n
             Steps = steps
-            Owed = List.map (Live.init e n) start @ fired @ steps |> List.filter _.Owed.IsSome
+            Owed = starts @ fired @ steps |> List.filter _.Owed.IsSome
+            Work = starts @ work @ arrivals
             Timely =
                 List.zip n.Transitions actions
                 |> List.filter (fun (t, _) ->
                     match t.Transition.Delay with
                     | Some d -> List.contains d.Duration live.Property.Timely
                     | None -> false)
-                |> List.map (fun (t, action) -> action.Name, Actions.timely e all n t)
+                |> List.map (fun (t, action) -> action.Name, Actions.timely e (Expiry.variablesOf e all t) n t)
             Idle = List.choose id idle
         }
 
@@ -118,7 +131,9 @@ let private nodeDefinitions (e: Emission) (all: string list) (n: Plan.NodePlan) 
 
     let start = n.Node.Init |> Option.map (Actions.initial e all n) |> Option.toList
 
-    let actions = n.Transitions |> List.map (Actions.transition e all n)
+    let actions =
+        n.Transitions
+        |> List.map (fun t -> Actions.transition e (Expiry.variablesOf e all t) n t)
 
     {
         Helpers = functions
@@ -211,6 +226,13 @@ let private initialState (variables: StateVariable list) : Definition =
                     equal (Name v.Name) v.Initial)
         ))
 
+/// The steps, with some of them replaced.
+let private replacing (others: (string * Definition) list) (steps: (string * string) list) : (string * string) list =
+    let instead = others |> List.map (fun (name, d) -> name, d.Name) |> Map.ofList
+
+    steps
+    |> List.map (fun (role, name) -> role, Map.tryFind name instead |> Option.defaultValue name)
+
 /// From some point on, what is promised arrives before a duration named after EVENTUALLY TIMELY ends.
 let private timelyStep
     (e: Emission)
@@ -220,16 +242,8 @@ let private timelyStep
     match timely with
     | [] -> []
     | _ ->
-        let instead = timely |> List.map (fun (name, d) -> name, d.Name) |> Map.ofList
-
         [
-            { define
-                  (named e "timely next" "TimelyNext")
-                  []
-                  (next
-                      e
-                      (steps
-                       |> List.map (fun (role, name) -> role, Map.tryFind name instead |> Option.defaultValue name))) with
+            { define (named e "timely next" "TimelyNext") [] (next e (replacing timely steps)) with
                 Comments =
                     [
                         "A step, but no end of a duration that something promised would have prevented."
@@ -237,13 +251,23 @@ let private timelyStep
             }
         ]
 
+/// The actions of TIMELY transitions, restricted, by the names of the unrestricted ones.
+let private expiring (e: Emission) (nodes: NodeDefinitions list) : (string * Definition) list =
+    [
+        for n in nodes do
+            for t, action in List.zip n.Lasting.Node.Transitions n.Actions do
+                if Timeouts.isTimely e.Plan t.Transition then
+                    action.Name, Expiry.restrict e action
+    ]
+
 /// The sections of a module from Init to Spec.
 let specification (e: Emission) (variables: StateVariable list) : Unit list =
     let all = variables |> List.map _.Name
     let nodes = e.Plan.Nodes |> List.map (nodeDefinitions e all)
     let crash = crashAction e all
     let steps = stepsOf nodes
-    let nextStep = define "Next" [] (next e steps)
+    let timeouts = expiring e nodes
+    let nextStep = define "Next" [] (next e (replacing timeouts steps))
     let owed = nodes |> List.collect _.Lasting.Owed
     let fair = owed |> List.choose (Live.fairness e)
     let timelyNext = nodes |> List.collect _.Lasting.Timely |> timelyStep e steps
@@ -258,13 +282,23 @@ let specification (e: Emission) (variables: StateVariable list) : Unit list =
                 yield Prefix("<>", Prefix("[]", Square(Name d.Name, Name "vars")))
         ]
 
+    // TIMELY needs what is owed before Next.
+    let owedUnits = owed |> List.choose _.Owed |> List.map Unit.Define
+
+    let expiry, owedLater =
+        if timeouts.IsEmpty then
+            [], owedUnits
+        else
+            let conditions = Expiry.conditions e (nodes |> List.collect _.Lasting.Work)
+            owedUnits @ List.map Unit.Define (conditions @ List.map snd timeouts), []
+
     [ Heading [ "The first state." ]; Unit.Define(initialState variables) ]
     @ List.collect nodeSection nodes
     @ section "Faults." crash
+    @ section "What is owed, and the timeouts that wait for it." expiry
     @ [ Heading [ "The system." ]; Unit.Define nextStep ]
     @ (timelyNext |> List.map Unit.Define)
     @ section
         "Fairness: what is owed does not stay owed for ever. What is owed of a step is a set that changes when the step is done."
-        ((owed |> List.choose _.Owed |> List.map Unit.Define)
-         @ (fair |> List.map Unit.Define))
+        (owedLater @ List.map Unit.Define fair)
     @ [ Unit.Define(define "Spec" [] (And spec)) ]

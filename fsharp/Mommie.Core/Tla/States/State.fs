@@ -174,6 +174,9 @@ let stateVariables (e: Emission) : StateVariable list =
         for record in Retires.records e do
             yield variable (Retires.key record) $"who has retired which {record} statement" (Set [])
 
+        if Timeouts.allowsEarly e.Plan then
+            yield variable "early" "how many TIMELY timeouts have expired early" (Int 0L)
+
         for record in e.Plan.Published do
             yield variable ("published " + record) $"the {record} statements of honest issuers" (Set [])
         if e.Plan.Crashes then

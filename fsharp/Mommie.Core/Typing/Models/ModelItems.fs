@@ -1,4 +1,4 @@
-/// Items of a MODEL: BOUND, LIES and the definitions of EXTERNs.
+/// Items of a MODEL: BOUND, LIES, TIMELY and the definitions of EXTERNs.
 module Mommie.Core.Typing.ModelItems
 
 open Mommie.Core.Text
@@ -252,3 +252,16 @@ let defineExtern (ctx: Context) names (name: S.Name) (ps: S.Name list) (body: S.
             (mendName ctx.Reporter externs name.Text "A MODEL defines EXTERNs only.")
 
         None
+
+/// A TIMELY line.
+let timely (ctx: Context) (durations: S.Name list) (except: S.Expr option) : M.TimelyDurations =
+    {
+        Durations = Properties.names ctx "TIMELY" true durations |> List.distinct
+        Except =
+            match except with
+            | None -> 0L
+            | Some { Node = S.IntLiteral n } -> n
+            | Some e ->
+                error ctx "MOM2614" e.Span "expected a number after EXCEPT" "Write 0, 1, 2 or another literal."
+                0L
+    }

@@ -383,6 +383,13 @@ let model (ctx: Context) (d: Declared) (name: S.Name) (items: S.ModelItem list) 
         Lies = List.map snd restrictions
         Externs = List.map snd definitions
         ExternFree = free.IsSome
+        Timely =
+            items
+            |> List.choose (fun i ->
+                match i with
+                | S.Timely(durations, except, at) -> Some(ModelItems.timely ctx durations except, at)
+                | _ -> None)
+            |> once ctx "TIMELY"
         Check =
             if asked.IsEmpty then
                 properties

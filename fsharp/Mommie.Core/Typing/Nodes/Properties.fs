@@ -124,7 +124,8 @@ let private unguarded (ctx: Context) (byzantine: string list) (formula: M.Expr) 
     if not (any isFaultTest formula) then
         Walk.expr { Walk.nothing with Expr = visit } formula
 
-let private names (ctx: Context) (what: string) (isDuration: bool) (given: S.Name list) : string list =
+/// Resolves the inputs and durations that follow the keyword `what`.
+let internal names (ctx: Context) (what: string) (isDuration: bool) (given: S.Name list) : string list =
     let ports =
         if isDuration then
             []

@@ -64,6 +64,7 @@ let private model (given: Given) : Model =
         Lies = []
         Externs = []
         ExternFree = true
+        Timely = None
         Check = []
         Doc = []
         Span = Span.none

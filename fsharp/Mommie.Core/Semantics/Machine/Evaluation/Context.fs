@@ -45,6 +45,9 @@ type Context(world: World, liar: Universe.Liar) =
     /// By tracked record type of the node: what KNOWN reads.
     member val Held: Value[] = [||] with get, set
 
+    /// Whether the evaluation asks what is due, rather than what can fire. In a coarse machine, KNOWN reads `Held` only then.
+    member val AsksDue: bool = false with get, set
+
     /// The statements used by the trigger so far.
     member val Used = List<Used>() with get
 

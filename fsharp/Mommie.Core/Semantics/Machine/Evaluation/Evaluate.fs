@@ -165,7 +165,14 @@ type Compiler(world: World) =
             | Some n -> List.contains p.Record n.Tracked
             | None -> false
 
-        this.Match scope (if tracked then Source.Held else Source.Available) p
+        if not tracked then
+            this.Match scope Source.Available p
+        elif CoarsePlan.readsAvailable this.World.Plan scope.Node.Value p.Record then
+            let held = this.Match scope Source.Held p
+            let available = this.Match scope Source.Available p
+            fun ctx next -> if ctx.AsksDue then held ctx next else available ctx next
+        else
+            this.Match scope Source.Held p
 
     /// KNOWN as a condition. What is available depends on the state and the names in the pattern alone: the view may remember it.
     member this.Knows (scope: Scope) (p: Pattern) : Code =

@@ -215,7 +215,7 @@ type LiveMachine(started: Started) =
                 instance,
                 view,
                 t,
-                holding instance state,
+                (if live.Coarse then id else holding instance state),
                 fun remember ->
                     let does = duty Trace.StepKind.Transition index t.Index (firing.InstanceOf t)
 
@@ -381,6 +381,87 @@ type LiveMachine(started: Started) =
                     None
                 )
 
+    /// Visits what is due in the state; of the transitions, only those `among` some.
+    let duties (among: Transition -> bool) (state: State) (visit: Duty -> unit) : unit =
+        world.Instances
+        |> Array.iteri (fun index instance ->
+            let p = instance.Principal
+
+            if not (isByzantine state p) && not (contains state[Place.crashed] p) then
+                if instance.Started >= 0 && not (isTrue state[instance.Started]) then
+                    visit (duty Trace.StepKind.Init index -1 nil)
+                else
+                    let sures = Array.init instance.Known.Length (fun k -> sure instance state k)
+
+                    for t in owed[instance.Plan.Node.Role] do
+                        let fair =
+                            among t.Plan.Transition
+                            && (t.Plan.Transition.Delay.IsNone || isDelay live.Property.Fair t)
+                            && not (live.Retire.NeverDue.Contains(instance.Plan.Node.Role, t.Plan.Transition.Name))
+                            && (t.Input < 0
+                                || instance.Queues[t.Input] >= 0
+                                   && state[instance.Queues[t.Input]].Items.Length > 0)
+
+                        if fair then
+                            let idle = idle index instance state t
+                            let view = Plain state
+                            let opens = firing.Begin(instance, view, t)
+
+                            ctx.Held <-
+                                ctx.Held
+                                |> Array.mapi (fun k h -> if isExplicit instance k then h else sures[k])
+
+                            if t.Input >= 0 then
+                                let call = state[instance.Queues[t.Input]].Items[0]
+                                Array.iteri (fun i slot -> ctx.Frame[slot] <- call.Items[i]) t.Arguments
+
+                            if opens then
+                                ctx.AsksDue <- true
+
+                                firing.Matches(
+                                    instance,
+                                    view,
+                                    t,
+                                    id,
+                                    fun _ ->
+                                        let due = duty Trace.StepKind.Transition index t.Index (firing.InstanceOf t)
+
+                                        if not (List.contains due idle) then
+                                            visit due
+
+                                        false
+                                )
+
+                                ctx.AsksDue <- false
+
+                    for k in 0 .. instance.Known.Length - 1 do
+                        if isExplicit instance k then
+                            for h in (minus sures[k] state[instance.Known[k]]).Items do
+                                visit (duty Trace.StepKind.Deliver index k h)
+
+                    for i in callable index instance state do
+                        visit (duty Trace.StepKind.Call index i nil))
+
+    /// Whether the system has work left, so that a TIMELY timeout would be early.
+    let isBusy (state: State) : bool =
+        let found = List<Duty>()
+        duties (Timeouts.isWork plan) state found.Add
+        found.Exists(fun d -> not d.Kind.IsCall)
+
+    /// Fires a transition while the system is busy, if the MODEL allows another early timeout.
+    let expireEarly (index: int) (instance: Instance) (state: State) (t: Trigger) (visit: MoveVisit) : unit =
+        if
+            world.EarlyAt >= 0
+            && state[world.EarlyAt].Number < plan.Model.Timely.Value.Except
+        then
+            let counted (move: Move) (next: State) (failure: Failure option) : unit =
+                if failure.IsNone then
+                    next[world.EarlyAt] <- ofInt (state[world.EarlyAt].Number + 1L)
+
+                visit.Invoke(move, next, failure)
+
+            transition index instance state t (MoveVisit counted)
+
     member _.World = world
 
     /// Whether `Details` are wanted.
@@ -393,6 +474,8 @@ type LiveMachine(started: Started) =
 
     /// Visits every successor of the state, duplicates included.
     member _.Successors(state: State, visit: MoveVisit) =
+        let busy = plan.Model.Timely.IsSome && isBusy state
+
         world.Instances
         |> Array.iteri (fun index instance ->
             let p = instance.Principal
@@ -416,7 +499,10 @@ type LiveMachine(started: Started) =
                     )
                 else
                     for t in triggers[instance.Plan.Node.Role] do
-                        transition index instance state t visit
+                        if busy && Timeouts.isTimely plan t.Plan.Transition then
+                            expireEarly index instance state t visit
+                        else
+                            transition index instance state t visit
 
                     kept index instance state visit
                     deliveries index instance state visit
@@ -443,57 +529,4 @@ type LiveMachine(started: Started) =
                     ))
 
     /// What is owed in the state: each a fair run does, unless it comes to a state in which it is not owed. Raises `NoValue` where a condition has none.
-    member _.Owed(state: State, visit: Duty -> unit) =
-        world.Instances
-        |> Array.iteri (fun index instance ->
-            let p = instance.Principal
-
-            if not (isByzantine state p) && not (contains state[Place.crashed] p) then
-                if instance.Started >= 0 && not (isTrue state[instance.Started]) then
-                    visit (duty Trace.StepKind.Init index -1 nil)
-                else
-                    let sures = Array.init instance.Known.Length (fun k -> sure instance state k)
-
-                    for t in owed[instance.Plan.Node.Role] do
-                        let fair =
-                            (t.Plan.Transition.Delay.IsNone || isDelay live.Property.Fair t)
-                            && not (live.Retire.NeverDue.Contains(instance.Plan.Node.Role, t.Plan.Transition.Name))
-                            && (t.Input < 0
-                                || instance.Queues[t.Input] >= 0
-                                   && state[instance.Queues[t.Input]].Items.Length > 0)
-
-                        if fair then
-                            let idle = idle index instance state t
-                            let view = Plain state
-                            let opens = firing.Begin(instance, view, t)
-
-                            ctx.Held <-
-                                ctx.Held
-                                |> Array.mapi (fun k h -> if isExplicit instance k then h else sures[k])
-
-                            if t.Input >= 0 then
-                                let call = state[instance.Queues[t.Input]].Items[0]
-                                Array.iteri (fun i slot -> ctx.Frame[slot] <- call.Items[i]) t.Arguments
-
-                            if opens then
-                                firing.Matches(
-                                    instance,
-                                    view,
-                                    t,
-                                    id,
-                                    fun _ ->
-                                        let due = duty Trace.StepKind.Transition index t.Index (firing.InstanceOf t)
-
-                                        if not (List.contains due idle) then
-                                            visit due
-
-                                        false
-                                )
-
-                    for k in 0 .. instance.Known.Length - 1 do
-                        if isExplicit instance k then
-                            for h in (minus sures[k] state[instance.Known[k]]).Items do
-                                visit (duty Trace.StepKind.Deliver index k h)
-
-                    for i in callable index instance state do
-                        visit (duty Trace.StepKind.Call index i nil))
+    member _.Owed(state: State, visit: Duty -> unit) = duties (fun _ -> true) state visit

@@ -65,6 +65,10 @@ let private blank (world: World) : State =
     let s = Array.create world.Size emptySet
     s[Place.adversarial] <- no
     s[Place.oracle] <- emptyMap
+
+    if world.EarlyAt >= 0 then
+        s[world.EarlyAt] <- ofInt 0L
+
     s
 
 /// Constants of the MODEL, in an order in which each finds those it needs.

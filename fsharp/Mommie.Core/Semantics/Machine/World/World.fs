@@ -106,6 +106,8 @@ type World =
         PublishedAt: Dictionary<string, int>
         /// by record type, in the machine for a temporal property: the place of its component `retired` (see `Retiring`)
         RetiredAt: Dictionary<string, int>
+        /// the place of the count of timeouts that expired early (see `Timeouts`), or -1
+        EarlyAt: int
         /// the number of components of a state that count; behind them stand the statements retired, where the program has RETIRE
         Counted: int
         /// the number of all components
@@ -173,6 +175,8 @@ let make (plan: Plan) : World =
     for record in plan.Published do
         if plan.Live |> Option.exists (fun live -> live.Retire.Retires record) then
             retiredAt[record] <- take ()
+
+    let earlyAt = if Timeouts.allowsEarly plan then take () else -1
 
     let queued input =
         match plan.Live with
@@ -267,6 +271,7 @@ let make (plan: Plan) : World =
         InstanceOf = instanceOf
         PublishedAt = publishedAt
         RetiredAt = retiredAt
+        EarlyAt = earlyAt
         Counted = counted
         Size = next
         Retires = retires

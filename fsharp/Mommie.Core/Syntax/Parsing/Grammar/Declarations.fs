@@ -317,6 +317,8 @@ let private modelItem: P<ModelItem> =
                 spannedItem "SEQ" atMost SeqAtMost
                 spannedItem "INT" setExpr IntRange
                 spannedItem "EXTERN" (word "FREE") (fun ((), span) -> ExternFree span)
+                spannedItem "TIMELY" (names .>>. opt (word "EXCEPT" >>. expr)) (fun ((durations, except), span) ->
+                    Timely(durations, except, span))
                 spannedItem "BOUND" (commas1 expr) Bound
                 spannedItem "CHECK" names Check
                 lies
