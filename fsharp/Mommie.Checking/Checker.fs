@@ -274,6 +274,22 @@ let private isViable (reductions: Set<Reduction>) (program: Program) (model: Mod
     | NoValue _
     | TooLarge _ -> false
 
+/// What would shrink a search of these placements. `sample` begins with an initial state.
+let private suggestions
+    (written: Program)
+    (started: Started)
+    (searched: (Value.Value * Value.Value) list)
+    (sample: State list)
+    : Suggestion list =
+    Explosion.Suggestions.find
+        {
+            Written = written
+            Started = started
+            Placements = searched
+            Sample = sample
+            IsViable = isViable started.World.Plan.Reductions written
+        }
+
 /// What made a search of these placements large, and what would shrink it.
 let private explosion
     (written: Program)
@@ -281,18 +297,28 @@ let private explosion
     (searched: (Value.Value * Value.Value) list)
     (census: Search.Census.Census)
     : Explosion =
+    // The first value of every group is that of the first initial state.
+    let initial = Array.zeroCreate census.Store.Layout.Width
+
     {
         Largest = Explosion.Components.largest census
-        Suggestions =
-            Explosion.Suggestions.find
-                {
-                    Written = written
-                    Started = started
-                    Placements = searched
-                    Census = census
-                    IsViable = isViable started.World.Plan.Reductions written
-                }
+        Suggestions = suggestions written started searched (List.map census.Store.Decode (initial :: census.States))
     }
+
+/// The same for the first temporal property whose search stopped early.
+let private livenessExplosion
+    (written: Program)
+    (placements: (Value.Value * Value.Value) list)
+    (answers: Liveness.Temporal.Answer list)
+    : Explosion option =
+    answers
+    |> List.choose _.Unfinished
+    |> List.tryFind (fun (_, sample) -> not sample.IsEmpty)
+    |> Option.map (fun (started, sample) ->
+        {
+            Largest = Explosion.Components.largestAmong started.World sample
+            Suggestions = suggestions written started placements sample
+        })
 
 /// The steps through the machine of each temporal property in the first turn beside a search, with four times as many in each next one.
 let private stepsBeside = 1_000L
@@ -500,7 +526,10 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
                                 model
                                 p
                                 why
-                                "Make the MODEL smaller, or name the invariants alone after CHECK, and nothing is claimed about the property."
+                                (if model.Timely.IsNone && not written.Durations.IsEmpty then
+                                     "Bound the timeouts with TIMELY, make the MODEL smaller, or leave the property out of CHECK."
+                                 else
+                                     "Make the MODEL smaller, or name the invariants alone after CHECK, and nothing is claimed about the property.")
                         )
                     | Verdict.Holds
                     | Verdict.Violated -> None)
@@ -548,6 +577,11 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
                 |> Option.map (
                     explosion written started (searchedChoice |> Option.fold (fun _ c -> c.Searched) placements)
                 )
+                |> Option.orElseWith (fun () ->
+                    if violation.IsSome then
+                        None
+                    else
+                        livenessExplosion written placements (List.map snd answers))
             CollisionProbability = min 1.0 (float e.Distinct * float e.Generated / 18446744073709551616.0)
             Diagnostics =
                 Diagnostic.sort (

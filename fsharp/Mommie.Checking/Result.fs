@@ -198,7 +198,7 @@ type Spent =
 /// A part of the state, and how many distinct values it took at one principal.
 type Component =
     {
-        /// `variable`, `calls`, `firings`, `known`, `history`, `published` or `results`
+        /// `variable`, `calls`, `firings`, `known`, `history`, `promises`, `published`, `retired` or `results`
         Kind: string
         Name: string
         Values: int64

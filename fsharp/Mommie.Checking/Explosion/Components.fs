@@ -21,19 +21,30 @@ let private ofNode (node: Instance) : (string * string * int) list =
         for i, recordType in List.indexed node.Plan.Tracked do
             "known", qualify recordType, node.Known[i]
         "history", node.Plan.Node.Role, node.History
+        "promises", node.Plan.Node.Role, node.Promises
     ]
     |> List.filter (fun (_, _, place) -> place >= 0)
 
+let private countDistinct (values: Value seq) : int64 =
+    int64 (HashSet(values |> Seq.filter (isAbsent >> not) |> Seq.map _.Hash)).Count
+
 let private distinctValues (census: Census) (group: int) (slot: int) : int64 =
-    let hashes = HashSet<uint64>()
+    Seq.init census.Counts[group] (fun number -> census.Store.Interner(group).Value(number).[slot])
+    |> countDistinct
 
-    for number in 0 .. census.Counts[group] - 1 do
-        let value = census.Store.Interner(group).Value(number).[slot]
-
-        if not (isAbsent value) then
-            hashes.Add value.Hash |> ignore
-
-    int64 hashes.Count
+/// The four largest of these counts.
+let private top (counts: (string * string * int64) list) : Component list =
+    counts
+    |> List.filter (fun (_, _, values) -> values > 1L)
+    |> List.sortBy (fun (kind, name, values) -> -values, kind <> "variable", name, kind)
+    |> List.distinctBy (fun (kind, name, _) -> kind, name)
+    |> List.truncate 4
+    |> List.map (fun (kind, name, values) ->
+        {
+            Kind = kind
+            Name = name
+            Values = values
+        })
 
 /// The four components with the most distinct values at one principal, largest first.
 let largest (census: Census) : Component list =
@@ -53,13 +64,17 @@ let largest (census: Census) : Component list =
         if layout.Oracle >= 0 then
             "results", "EXTERN", at Place.oracle
     ]
-    |> List.filter (fun (_, _, values) -> values > 1L)
-    |> List.sortBy (fun (kind, name, values) -> -values, kind <> "variable", name, kind)
-    |> List.distinctBy (fun (kind, name, _) -> kind, name)
-    |> List.truncate 4
-    |> List.map (fun (kind, name, values) ->
-        {
-            Kind = kind
-            Name = name
-            Values = values
-        })
+    |> top
+
+/// The same for a sample of the states of a temporal property's machine. Statements are counted over all issuers.
+let largestAmong (world: World) (sample: State list) : Component list =
+    [
+        yield! Seq.collect ofNode world.Instances
+        for published in world.PublishedAt do
+            "published", published.Key, published.Value
+        for retired in world.RetiredAt do
+            "retired", retired.Key, retired.Value
+        "results", "EXTERN", Place.oracle
+    ]
+    |> List.map (fun (kind, name, place) -> kind, name, sample |> Seq.map (Array.item place) |> countDistinct)
+    |> top

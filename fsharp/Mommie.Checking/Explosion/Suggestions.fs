@@ -9,7 +9,6 @@ open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Start
 open Mommie.Checking.Reductions
 open Mommie.Checking.Result
-open Mommie.Checking.Search.Census
 
 /// The search to shrink.
 type Search =
@@ -19,7 +18,8 @@ type Search =
         Started: Started
         /// the placements that were searched
         Placements: (Value * Value) list
-        Census: Census
+        /// some of the states that were found, after an initial one
+        Sample: State list
         /// whether a changed MODEL is still worth checking
         IsViable: Model -> bool
     }
@@ -49,18 +49,14 @@ let private valuesOf (world: World) (name: string) (state: State) : Value list =
     ]
 
 /// A BOUND on the variable that grew most. It lets the variable grow, and excludes a state that was found.
-let private bound (search: Search) (sample: State list) : Suggestion option =
+let private bound (search: Search) : Suggestion option =
     let world = search.Started.World
-    let store = search.Census.Store
-
-    // The first value of every group is that of the first initial state.
-    let initial = store.Decode(Array.zeroCreate store.Layout.Width)
 
     let limit (name: string) (text: string, size: Value -> int64) : (int * string) option =
-        let start = valuesOf world name initial |> List.map size
+        let start = valuesOf world name search.Sample.Head |> List.map size
 
         let grown =
-            sample
+            search.Sample
             |> List.collect (valuesOf world name)
             |> List.map size
             |> List.filter (fun n -> not start.IsEmpty && n > List.max start)
@@ -116,11 +112,11 @@ let rec private mentions (values: Value[]) (v: Value) : bool =
     not (isAbsent v)
     && (Array.contains v values || Array.exists (mentions values) v.Items)
 
-let private fewerValues (search: Search) (sample: State list) : Suggestion option =
+let private fewerValues (search: Search) : Suggestion option =
     let world = search.Started.World
 
     smallerSets world world.Model.Carriers
-    |> List.tryFind (fun (name, _) -> sample |> List.exists (Array.exists (mentions world.Carriers[name])))
+    |> List.tryFind (fun (name, _) -> search.Sample |> List.exists (Array.exists (mentions world.Carriers[name])))
     |> Option.map (fun (name, values) -> replacing $"{name} = {braces values};")
 
 let private fewerPrincipals (search: Search) : Suggestion option =
@@ -202,16 +198,33 @@ let private oneInvariant (search: Search) : Suggestion option =
     |> List.tryHead
     |> Option.map (fun (name, _) -> replacing $"CHECK {name};")
 
-/// At most one suggestion of each kind. The census must have a state.
-let find (search: Search) : Suggestion list =
-    let sample = search.Census.States |> List.map search.Census.Store.Decode
+/// TIMELY for the durations of the program's timeouts, or one early timeout fewer.
+let private timely (search: Search) : Suggestion option =
+    let durations =
+        search.Written.Nodes
+        |> List.collect _.Transitions
+        |> List.choose _.Delay
+        |> List.map _.Duration
+        |> List.distinct
 
+    match search.Started.World.Model.Timely with
+    | None when not durations.IsEmpty -> Some(adding $"""TIMELY {String.concat ", " durations};""")
+    | Some line when line.Except > 0L ->
+        Some(replacing $"""TIMELY {String.concat ", " line.Durations} EXCEPT {line.Except - 1L};""")
+    | _ -> None
+
+/// At most one suggestion of each kind.
+let find (search: Search) : Suggestion list =
     List.choose
         id
         [
-            bound search sample
+            // A PROPERTY cannot hold once BOUND cuts off a state.
+            if search.Started.World.Plan.Live.IsSome then
+                timely search
+            else
+                bound search
             fewerCalls search
-            fewerValues search sample
+            fewerValues search
             fewerPrincipals search
             onePlacement search
             fewerLies search

@@ -11,7 +11,7 @@ open Mommie.Checking.Liveness.Formula
 open Mommie.Checking.Liveness.Temporal
 
 /// A machine with fewer states is searched as it is.
-let private small: int64 = 50_000L
+let private small: int64 = 10_000L
 
 let private undecided (plan: Plan) (why: string) : Answer =
     answer (Verdict.Undecided $"{plan.Live.Value.Property.Name}: {why}") None 0L []
@@ -30,8 +30,8 @@ let private on (plan: Plan) (search: Started -> Answer) : Answer =
 
 let private search (options: Options) (plan: Plan) : Answer = on plan (decide options plan)
 
-/// The answer that the coarse machine gives for an exact plan: the property holds, or a run of the exact machine violates it.
-let coarsely (options: Options) (exact: Plan) : Answer option =
+/// What the coarse machine says about an exact plan. A violation is a run of the exact machine.
+let coarsely (options: Options) (exact: Plan) : Answer =
     let plan = CoarsePlan.make exact
     let coarse = search { options with WalksBeside = false } plan
 
@@ -40,14 +40,24 @@ let coarsely (options: Options) (exact: Plan) : Answer option =
 
         match Concretization.follow (World.make plan) started coarse.Run with
         | Some run -> confirm options started run
-        | None -> undecided exact "the coarse run is spurious"
+        | None -> undecided exact "no run corresponds"
 
-    match coarse.Verdict with
-    | Verdict.Holds -> Some coarse
-    | Verdict.Violated ->
-        (on exact concretize).Violation
-        |> Option.map (fun v -> { coarse with Violation = Some v })
-    | Verdict.Undecided _ -> None
+    if coarse.Verdict.IsViolated then
+        match (on exact concretize).Violation with
+        | Some v -> { coarse with Violation = Some v }
+        | None -> undecided exact "its counterexample is not confirmed"
+    else
+        coarse
+
+/// The exact machine's answer, with the coarse machine's if neither decides.
+let private together (coarse: Answer) (exact: Answer) : Answer =
+    match coarse.Verdict, exact.Verdict with
+    | Verdict.Undecided why, Verdict.Undecided _ ->
+        { exact with
+            Bounds = exact.Bounds @ [ $"the coarse machine does not decide {why}" ]
+            Unfinished = Option.orElse exact.Unfinished coarse.Unfinished
+        }
+    | _ -> exact
 
 let private inStages (options: Options) (plan: Plan) : Answer =
     let limit = defaultArg options.MaxStates defaultLimit
@@ -55,8 +65,16 @@ let private inStages (options: Options) (plan: Plan) : Answer =
     let first = search { options with MaxStates = Some budget } plan
 
     if first.Verdict.IsUndecided && first.States >= budget then
-        coarsely options plan
-        |> Option.defaultWith (fun () -> if budget < limit then search options plan else first)
+        let coarse = coarsely options plan
+
+        if not coarse.Verdict.IsUndecided then
+            coarse
+        elif options.Cancel.IsCancellationRequested then
+            coarse
+        elif budget < limit then
+            together coarse (search options plan)
+        else
+            together coarse first
     else
         first
 

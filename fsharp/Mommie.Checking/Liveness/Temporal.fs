@@ -27,6 +27,8 @@ type Answer =
         Violation: Violation option
         /// the states of the violating run, if the search found one
         Run: State list
+        /// a search that stopped early: its machine, and some of its states after an initial one
+        Unfinished: (Started * State list) option
         /// states of its machine, over all placements of faults
         States: int64
         /// what was restricted, and how it was checked, as sentences
@@ -227,6 +229,7 @@ let answer verdict violation states bounds =
         Verdict = verdict
         Violation = violation
         Run = []
+        Unfinished = None
         States = states
         Bounds = bounds
         Unmet = []
@@ -371,6 +374,12 @@ let private firstWalks = 10_000L
 /// The free steps of such a walk at most.
 let walkDepth = 100
 
+/// Up to 20,000 states, evenly spaced from the first.
+let private sample (graph: Graph) : State list =
+    [
+        for i in 0 .. 1 + graph.States.Length / 20_000 .. graph.States.Length - 1 -> graph.States[i]
+    ]
+
 /// Searches the machine of a plan made by `Plan.live`. Raises `NoValue`, `TooLarge`, `Unsupported`, `Interrupted`.
 let decide (options: Options) (plan: Plan) (started: Started) : Answer =
     let live = plan.Live.Value
@@ -384,6 +393,7 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
     | Ok placements ->
         let mutable states = 0L
         let mutable stopped = None
+        let mutable unfinished = None
         let mutable cut = false
         let mutable found = None
         let mutable byWalk = None
@@ -412,7 +422,11 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
                 states <- states + int64 graph.States.Length
 
                 match graph.Stopped with
-                | Some why -> stopped <- Some why
+                | Some why ->
+                    stopped <- Some why
+
+                    if states >= limit || options.Cancel.IsCancellationRequested then
+                        unfinished <- Some(started, sample graph)
                 | None ->
                     cut <- cut || graph.Cut
 
@@ -445,7 +459,10 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
             { violated live v states [ how ] with
                 Run = run
             }
-        | None, Some why -> answer (Verdict.Undecided(live.Property.Name + ": " + why)) None states [ how ]
+        | None, Some why ->
+            { answer (Verdict.Undecided(live.Property.Name + ": " + why)) None states [ how ] with
+                Unfinished = unfinished
+            }
         | None, None when states = 0L ->
             answer (Verdict.Undecided "no initial state is within BOUND") None states [ how ]
         | None, None when cut ->

@@ -169,7 +169,10 @@ let private matcher
                         next ())
             | Order.MatchPattern(i, later) ->
                 let p = t.Transition.When[i]
-                let tracked = List.contains p.Record node.Tracked
+
+                let tracked =
+                    List.contains p.Record node.Tracked
+                    && not (CoarsePlan.readsAvailable compiler.World.Plan node p.Record)
 
                 let held =
                     match reading with
