@@ -131,6 +131,12 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
         let retired (d: Duty) : string option =
             RetireBlame.explain world graph lasso state world.Instances[d.Instance] machine.Details.Used
 
+        let forwardable (d: Duty) : string option =
+            CiteBlame.explainArrival machine state world.Instances[d.Instance] machine.Details.Used
+
+        let uncited (d: Duty) : string option =
+            CiteBlame.explain machine state world.Instances[d.Instance] machine.Details.Used
+
         machine.Successors(
             state,
             MoveVisit(fun move successor _ ->
@@ -156,6 +162,7 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
                                 | _ when fingerprint successor = fingerprint state -> "firing it changes nothing"
                                 | _ ->
                                     retired d
+                                    |> Option.orElseWith (fun () -> uncited d)
                                     |> Option.defaultValue
                                         "it needs statements that nobody has to deliver: a liar's, a crashed node's, one only audited, or one whose UNTIL holds"
 
@@ -164,6 +171,7 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
                     let instance = world.Instances[d.Instance]
 
                     retired d
+                    |> Option.orElseWith (fun () -> forwardable d)
                     |> Option.iter (say $"never: {instance.Principal.Text} gets {instance.Plan.Tracked[d.Transition]}")
                 | _ -> ())
         )

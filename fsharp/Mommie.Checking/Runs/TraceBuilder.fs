@@ -79,6 +79,21 @@ let start (world: World) (state: State) : Start * Change list =
 
     chosen, variables
 
+/// The change, if any, in the statements of a type that citations promise to a principal.
+let private cited (world: World) (before: State) (after: State) (principal: Value) (record: string) : Change list =
+    let was = Citations.promisedTo world before record principal
+    let now = Citations.promisedTo world after record principal
+
+    [
+        if not (Value.Same(was, now)) then
+            {
+                Node = principal.Text
+                Name = "cited " + record
+                Before = Data.held world.Program was
+                After = Data.held world.Program now
+            }
+    ]
+
 /// What changed between two states.
 let changes (world: World) (before: State) (after: State) : Change list =
     [
@@ -109,6 +124,7 @@ let changes (world: World) (before: State) (after: State) : Change list =
 
             for k, r in List.indexed i.Plan.Tracked do
                 yield! change i.Known[k] ("known " + r) (Data.held world.Program)
+                yield! cited world before after i.Principal r
 
         if not (Value.Same(before[Place.crashed], after[Place.crashed])) then
             yield

@@ -228,6 +228,13 @@ type Decoder(world: World, emitted: Emit.ModelEmission) =
 
         s[Place.oracle] <- map answers
 
+        let asHeld (recordName: string) (h: TlcValue) : Value =
+            Pool.held
+                (principalOf (fieldOf h "by"))
+                (fieldOf h "mine" = Truth true)
+                (setItems (fieldOf h "aud") |> List.map principalOf |> set)
+                (decode (TRecord recordName) (fieldOf h "rec"))
+
         for i in world.Instances do
             let role = i.Plan.Node.Role
             let p = i.Principal
@@ -292,14 +299,7 @@ type Decoder(world: World, emitted: Emit.ModelEmission) =
             |> List.iteri (fun k recordName ->
                 s[i.Known[k]] <-
                     each (find ("known " + role + "." + recordName)) p (fun held ->
-                        setItems held
-                        |> List.map (fun h ->
-                            Pool.held
-                                (principalOf (fieldOf h "by"))
-                                (fieldOf h "mine" = Truth true)
-                                (setItems (fieldOf h "aud") |> List.map principalOf |> set)
-                                (decode (TRecord recordName) (fieldOf h "rec")))
-                        |> set))
+                        setItems held |> List.map (asHeld recordName) |> set))
 
         let statement (recordName: string) (st: TlcValue) : Value =
             Pool.statement
@@ -320,6 +320,23 @@ type Decoder(world: World, emitted: Emit.ModelEmission) =
                 |> List.map (fun r ->
                     Retiring.entry (principalOf (fieldOf r "at")) (statement recordName (fieldOf r "stm")))
                 |> set
+
+        for KeyValue(recordName, place) in world.ShelvedAt do
+            s[place] <-
+                setItems (find (Retires.shelvedKey recordName))
+                |> List.map (fun r ->
+                    Retiring.entry (principalOf (fieldOf r "at")) (asHeld recordName (fieldOf r "stm")))
+                |> set
+
+        for places, variables in List.zip world.CitedAt (Cited.all e) do
+            let citation (c: TlcValue) : Value =
+                Citations.make
+                    (principalOf (fieldOf c "to"))
+                    (statement places.Carrier (fieldOf c "via"))
+                    (asHeld places.Record (fieldOf c "stm"))
+
+            for place, key in List.zip places.All variables.Keys do
+                s[place] <- setItems (find key) |> List.map citation |> set
 
         s
 

@@ -105,6 +105,19 @@ let rec all (e: Expr) : Expr seq =
 let rec exists (condition: Expr -> bool) (e: Expr) =
     condition e || List.exists (exists condition) (children e)
 
+/// Whether the expression reads no local name, variable, statement or EXTERN history.
+let isClosed (e: Expr) : bool =
+    let isOpen (e: Expr) : bool =
+        match e.Node with
+        | Local _
+        | Variable _
+        | Known _
+        | CallNodeFunction _
+        | CallReads _ -> true
+        | _ -> false
+
+    not (exists isOpen e)
+
 /// The statements and all those inside them.
 let rec statements (body: Statement list) : Statement seq =
     seq {
@@ -134,6 +147,19 @@ let rec private citationPatterns (c: Citation) =
 
 /// The patterns cited by a PUBLISH.
 let citedPatterns (p: Publish) = List.collect citationPatterns p.Citing
+
+/// The expressions of a citation: the sets of its FORALLs, and those of its pattern.
+let rec citationExprs (c: Citation) : Expr list =
+    match c with
+    | CitePattern p -> patternExprs p
+    | CiteForall(generators, inner) -> (generators |> List.map _.Source) @ citationExprs inner
+
+/// The expressions of a statement's CITING or RETIRE patterns.
+let selectorExprs (s: Statement) : Expr list =
+    match s.Node with
+    | PublishStatement p -> List.collect citationExprs p.Citing
+    | Retire p -> patternExprs p
+    | _ -> []
 
 /// The expressions that the state depends on directly in one statement (not those of nested statements).
 /// UNTIL, CITING and RETIRE are left out: they do not change the state.

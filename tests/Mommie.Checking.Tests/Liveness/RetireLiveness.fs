@@ -33,6 +33,9 @@ MODEL m { C = {c1}; S = {s1}; }\n"
 let private next (body: string) : string =
     "TRANSITION Next WHERE step == 1 @@{ step <- 2; " + body + " @@}"
 
+let private calling (kind: string) (body: string) : string =
+    (asking ask (next body)).Replace("DURATION", $"EXTERN {kind} Bool stale();\nDURATION")
+
 let private premature: string = asking ask (next retire)
 
 /// The server drops one client's statement, then needs two. Liars could fill the quorum, so the reduced machine finds no error.
@@ -63,6 +66,11 @@ let cases: (string * string * string) list =
         "RETIRE of another record", asking ask (next "RETIRE [ME, _, _] Ask a {{ WHERE a.k >= step; }};"), "holds"
         "RETIRE through slot ME spares what is sent to others", asking ask (next "RETIRE [_, ME, NOONE] Ask;"), "holds"
         "RETIRE, then PUBLISH again", asking ask (next (retire + ask)), "holds"
+        "RETIRE with a quorum", asking ask (next "RETIRE [C >= 2, _, _] Ask {{ k == *; }};"), "violated"
+        "RETIRE that KNOWN holds back",
+        asking ask (next "RETIRE [ME, _, _] Ask {{ WHERE KNOWN [_, ME, NOONE] Answer; }};"),
+        "holds"
+        "RETIRE that calls an EXTERN", calling "PURE" "RETIRE [ME, _, _] Ask {{ WHERE stale(); }};", "violated"
         "RETIRE in a loop",
         asking ask (next "FOREACH (i IN 0 .. 1) { RETIRE [ME, _, _] Ask {{ k == i; }}; }"),
         "violated"
@@ -196,7 +204,7 @@ let private generatePair (seed: int) : string * string =
 let generate (seed: int) : string = fst (generatePair seed)
 
 /// The property's verdict alone: the reduced machine, which refuses most random RETIREs, is not searched.
-let private decide (limit: int64) (reductions: Set<Plan.Reduction>) (text: string) : Verdict =
+let decide (limit: int64) (reductions: Set<Plan.Reduction>) (text: string) : Verdict =
     let program = typed text
 
     let options =
@@ -220,7 +228,8 @@ let private compareOne (seed: int) : Verdict * Verdict =
     Expect.isFalse (verdict.IsHolds && ofBare.IsViolated) $"seed {seed}, RETIRE adds no guarantee:\n{text}"
     verdict, ofBare
 
-let private checkCase (text: string) (expected: string) : unit =
+/// The program has the verdict, also with arrival steps, and `replay` accepts its counterexample.
+let checkCase (text: string) (expected: string) : unit =
     let program = typed text
     let result = check text
     Expect.equal (decide 100_000L (without "deliver") text) result.Verdict "with arrival steps"
@@ -254,8 +263,26 @@ let tests: Test =
             }
 
             test "a RETIRE that is not modelled leaves a counterexample undecided" {
-                let text = asking ask (next "RETIRE [C >= 1, _, _] Ask;")
-                Expect.stringContains (word (check text)) "a RETIRE of it has a quorum" "why"
+                let text = calling "READS" "RETIRE [ME, _, _] Ask {{ WHERE stale(); }};"
+                let verdict = decide 1_000L Plan.allReductions text
+                Expect.stringContains $"%A{verdict}" "a RETIRE of it calls an EXTERN READS" "why"
+            }
+
+            test "a RETIRE that uses its own issuer set is an evaluation error" {
+                let result =
+                    check (asking ask (next "RETIRE [q C >= 1, _, _] Ask {{ k == COUNT(q); }};"))
+
+                Expect.stringContains result.Violation.Value.Message "cannot use its issuer set" "why"
+            }
+
+            test "a RETIRE below its quorum still retires" {
+                let body =
+                    "RETIRE [C >= 2, ME, _] Ask; @@}\nTRANSITION Use WHEN [_, ME, NOONE] Ask WHERE served @@{"
+
+                let result =
+                    check ((asking ask "").Replace("served <- TRUE;", "served <- TRUE; " + body))
+
+                Expect.stringContains result.Violation.Value.Message "has retired" "why"
             }
 
             test "random programs agree with arrival steps, and with the program without RETIRE" {

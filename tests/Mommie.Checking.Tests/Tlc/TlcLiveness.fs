@@ -219,6 +219,20 @@ let private retiring: Test list =
             }
     ]
 
+let private citing: Test list =
+    [
+        for name, text, expected in CiteCases.all do
+            known name text [ expected ]
+        for seed in 1 .. Tier.pick 4 200 do
+            test $"random program with CITING {seed}" {
+                let words =
+                    agree 2_000L $"random program with CITING {seed}" (CiteGenerator.generate seed)
+
+                if words |> List.forall (fun w -> w.StartsWith "undecided") then
+                    skiptest "the embedded checker does not decide it"
+            }
+    ]
+
 /// What TLC would print of a run that is not fair: the client asks, and then nothing happens, though the server owes an answer.
 let private starving =
     let state n action asked calls published =
@@ -253,6 +267,7 @@ let tests =
         (programs
          @ periodic
          @ retiring
+         @ citing
          @ large
          @ [
              for name, words in

@@ -11,9 +11,11 @@ open Mommie.Core.Semantics.Plan
 let private readNonPositively (node: Node) : Set<string> =
     let ofInit, ofTransitions = Polarity.ofNode node
 
+    let others = Polarity.ofUntil node @ Polarity.ofSelectors node
+
     set
         [
-            for look in ofInit @ List.collect snd ofTransitions @ Polarity.ofUntil node do
+            for look in ofInit @ List.collect snd ofTransitions @ others do
                 if not look.Sense.IsPositive then
                     look.Pattern.Record
         ]

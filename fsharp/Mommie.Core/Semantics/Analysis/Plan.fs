@@ -107,16 +107,22 @@ type NodePlan =
         Tracked: string list
         /// Of the tracked record types those whose statements arrive by steps of their own, so that triggers on them read what is
         /// held: all with *deliver* off; in the machine for a temporal property those that the node looks at otherwise than in a
-        /// WHEN, an ANDWHEN or an UNTIL, and `RetirePlan.Recurring`; none in the reduced machine.
+        /// WHEN, an ANDWHEN or an UNTIL, `RetirePlan.Recurring` and `CitePlan.looks`; none in the reduced machine.
         Explicit: Set<string>
         /// the tracked record types whose statements a RETIRE removes from `known`; only in the machine for a temporal property
         Drops: Set<string>
+        /// those whose statements a RETIRE adds to `shelved` instead
+        Shelves: Set<string>
         /// for each tracked record type, the forms in which a lie is taken in by an intake
         LieForms: Map<string, LieForm list>
         /// record types of which INIT may take in statements (it looks at them in its body)
         InitIntake: Set<string>
         Transitions: TransitionPlan list
     }
+
+    /// Whether a RETIRE drops or shelves the statements of the type that the node holds.
+    member this.Releases(record: string) : bool =
+        this.Drops.Contains record || this.Shelves.Contains record
 
 /// What is decided where a temporal property is checked: the machine in which promises, and what is fair, can be told.
 type Liveness =
@@ -125,6 +131,7 @@ type Liveness =
         /// record types that some PUBLISH of the program publishes UNTIL something: which of them are promised is state
         Until: Set<string>
         Retire: RetirePlan.RetirePlan
+        Cite: CitePlan.CitePlan
         /// whether this is the abstraction of `CoarsePlan`, in which firings remember nothing that they use
         Coarse: bool
         /// what the property's counterexamples may owe to a promise that is not counted, as sentences; empty: nothing
@@ -202,6 +209,13 @@ let private expressionCalls (e: Expr) =
         | _ -> None)
     |> Set.ofSeq
 
+/// The expressions of a statement's patterns that the machine evaluates. Only a temporal property depends on UNTIL and CITING.
+let private patternExprs (isLive: bool) (s: Statement) : Expr list =
+    match s.Node with
+    | PublishStatement p when isLive -> Walk.selectorExprs s @ List.collect Walk.patternExprs (Option.toList p.Until)
+    | Retire p -> Walk.patternExprs p
+    | _ -> []
+
 /// Opaque types inside a type, records opened.
 let private opaqueTypes (program: Program) (t: Type) =
     let rec go (seen: Set<string>) t : Set<string> =
@@ -277,23 +291,10 @@ let private showInts (e: Expr) =
             "of INT"
     | _ -> "of INT"
 
-let private closed (e: Expr) =
-    not (
-        Walk.exists
-            (fun e ->
-                match e.Node with
-                | Local _
-                | Variable _
-                | Known _
-                | CallNodeFunction _
-                | CallReads _ -> true
-                | _ -> false)
-            e
-    )
-
 let private nodePlan
     live
     (retire: RetirePlan.RetirePlan)
+    (cite: CitePlan.CitePlan)
     (reductions: Set<Reduction>)
     isDefined
     (program: Program)
@@ -305,7 +306,10 @@ let private nodePlan
     let looks =
         ofInit
         @ List.collect snd ofTransitions
-        @ (if live then Polarity.ofUntil node else [])
+        @ (if live then
+               Polarity.ofUntil node @ CitePlan.looks program retire cite node
+           else
+               [])
 
     let inOrder (names: Set<string>) =
         program.Records |> List.map _.Name |> List.filter names.Contains
@@ -349,7 +353,7 @@ let private nodePlan
                 Mine = (l.Pattern.Verifier = VerifierMe)
                 Auditors =
                     match l.Pattern.Auditor with
-                    | AllAuditors e when not (closed e) -> UniversallyAuditable
+                    | AllAuditors e when not (Walk.isClosed e) -> UniversallyAuditable
                     | other -> other
             })
         |> List.distinct
@@ -410,6 +414,7 @@ let private nodePlan
         Tracked = inOrder tracked
         Explicit = explicitly
         Drops = tracked |> Set.filter (fun r -> retire.Dropping.Contains(node.Role, r))
+        Shelves = tracked |> Set.filter (fun r -> retire.Shelving.Contains(node.Role, r))
         LieForms = tracked |> Set.toList |> List.map (fun r -> r, forms r) |> Map.ofList
         InitIntake = intake ofInit
         Transitions = List.map fst plans
@@ -501,15 +506,13 @@ let private describe (leftOut: Sinks.LeftOut) =
     | [] -> []
     | names -> [ "nothing checked depends on " + String.concat ", " names + ": left out" ]
 
-let private liveness (program: Program) (retire: RetirePlan.RetirePlan) (property: Property) : Liveness =
+let private liveness
+    (program: Program)
+    (retire: RetirePlan.RetirePlan)
+    (cite: CitePlan.CitePlan)
+    (property: Property)
+    : Liveness =
     let statements = program.Nodes |> List.collect Walk.nodeStatements
-
-    let cites =
-        statements
-        |> List.exists (fun s ->
-            match s.Node with
-            | PublishStatement p -> not p.Citing.IsEmpty
-            | _ -> false)
 
     {
         Property = property
@@ -521,13 +524,9 @@ let private liveness (program: Program) (retire: RetirePlan.RetirePlan) (propert
                 | _ -> None)
             |> Set.ofList
         Retire = retire
+        Cite = cite
         Coarse = false
-        Unheeded =
-            [
-                if cites then
-                    yield "that what is CITED reaches who holds the statement citing it"
-                yield! retire.Unheeded
-            ]
+        Unheeded = cite.Unheeded @ retire.Unheeded
     }
 
 /// Records of which the bits for sets of fields do not suffice.
@@ -592,10 +591,16 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (progra
         else
             program, Sinks.nothing
 
+    let patterns =
+        program.Nodes
+        |> List.collect Walk.nodeStatements
+        |> List.collect (patternExprs live.IsSome)
+
     let called =
         Set.unionMany (
             (program.Nodes |> List.map calls)
             @ (program.Nodes |> List.collect Walk.nodeExprs |> List.map expressionCalls)
+            @ (patterns |> List.map expressionCalls)
             @ (program.Functions |> List.map (fun f -> expressionCalls f.Body))
             @ (invariants @ Option.toList live |> List.map (fun p -> expressionCalls p.Formula))
             @ (model.Bounds |> List.map (snd >> expressionCalls))
@@ -610,15 +615,19 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (progra
     let externs = not model.ExternFree && not (List.isEmpty (answeredBy Interpreted))
     let chosen = answeredBy Choice @ (if externs then answeredBy Interpreted else [])
 
-    let retire =
+    let retire, cite =
         if live.IsSome then
-            RetirePlan.make program
+            let isChosen (name: string) : bool =
+                answers[name].IsChoice || answers[name].IsInterpreted
+
+            let retire = RetirePlan.make program isChosen
+            retire, CitePlan.make program retire isChosen (not (reductions.Contains Deliver))
         else
-            RetirePlan.none
+            RetirePlan.none, CitePlan.none
 
     let nodes =
         program.Nodes
-        |> List.map (nodePlan live.IsSome retire reductions isDefined program kinds)
+        |> List.map (nodePlan live.IsSome retire cite reductions isDefined program kinds)
 
     let looked = nodes |> List.map (fun (_, l, _) -> l) |> Set.unionMany
 
@@ -711,7 +720,7 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (progra
         Looked = looked
         Junk = junk
         Nodes = nodes |> List.map (fun (n, _, _) -> remembering n)
-        Live = live |> Option.map (liveness program retire)
+        Live = live |> Option.map (liveness program retire cite)
         Invariants = invariants
         Temporal = temporal
         Bounds = bounds model byzantine externs junk @ describe leftOut

@@ -27,8 +27,8 @@ type Look =
         IsTrigger: bool
     }
 
-/// The looks of INIT, of each transition of a node in source order, and of the UNTIL clauses of its PUBLISHs. Node FUNCTIONs count
-/// where they are called, in the sense of the call.
+/// The looks of INIT, of each transition of a node in source order, of the UNTIL clauses of its PUBLISHs, and inside its CITING and
+/// RETIRE patterns. Node FUNCTIONs count where they are called, in the sense of the call.
 let private analyse (node: Node) =
     let nodeFunctions =
         node.Functions |> List.map (fun (f: Function) -> f.Name, f) |> Map.ofList
@@ -116,14 +116,22 @@ let private analyse (node: Node) =
 
     (node.Init |> Option.map body |> Option.defaultValue []),
     (node.Transitions |> List.map (fun t -> t, transition t)),
-    until
+    until,
+    (Walk.nodeStatements node
+     |> List.collect Walk.selectorExprs
+     |> List.collect (expr false))
 
 /// The looks of INIT and of each transition of a node, in source order.
 let ofNode (node: Node) : Look list * (Transition * Look list) list =
-    let ofInit, ofTransitions, _ = analyse node
+    let ofInit, ofTransitions, _, _ = analyse node
     ofInit, ofTransitions
 
 /// The looks of the UNTIL clauses of a node. They do not change a state, but end a promise.
 let ofUntil (node: Node) : Look list =
-    let _, _, until = analyse node
+    let _, _, until, _ = analyse node
     until
+
+/// The KNOWNs inside the CITING and RETIRE patterns of a node. Only a temporal property depends on them.
+let ofSelectors (node: Node) : Look list =
+    let _, _, _, inside = analyse node
+    inside

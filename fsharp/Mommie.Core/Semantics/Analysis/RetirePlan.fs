@@ -1,6 +1,7 @@
 /// Which RETIREs change the state of a temporal property's machine, and which it can only approximate (docs/semantics.md, Liveness).
 module Mommie.Core.Semantics.RetirePlan
 
+open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
@@ -12,6 +13,11 @@ type RetirePlan =
         Effective: Set<string * string>
         /// those of them that also drop received statements: the node reads the type, and only positively
         Dropping: Set<string * string>
+        /// Those that shelve received statements: the node keeps them for KNOWN and UNLESS, but no trigger or CITING sees them until
+        /// they arrive again. Without citations, the reduced machine shows that no trigger needs them.
+        Shelving: Set<string * string>
+        /// By record type, the RETIRE patterns whose verifier or auditor slot a held lie may fail. Its issuer chooses whether it does.
+        Strict: Map<string, Pattern list>
         /// Retired types that an EVERY transition publishes. Their promises can alternate forever, so that some statement is always
         /// promised and none has to arrive; only arrival steps show that.
         Recurring: Set<string>
@@ -35,6 +41,8 @@ let none: RetirePlan =
     {
         Effective = Set.empty
         Dropping = Set.empty
+        Shelving = Set.empty
+        Strict = Map.empty
         Recurring = Set.empty
         Unpromised = Set.empty
         NeverDue = Set.empty
@@ -56,11 +64,43 @@ let private publishes (record: string) (statements: Statement seq) : bool =
         | PublishStatement p -> p.RecordType = record
         | _ -> false)
 
-let private looksAt (record: string) (node: Node) : Polarity.Look list =
+/// Whether some principal may be Byzantine.
+let hasLies (program: Program) : bool =
+    program.Faults |> List.exists _.Kind.IsByzantine
+
+/// Whether the pattern matches only the node's own statements.
+let isOwn (p: Pattern) : bool =
+    match p.Issuer with
+    | ThePrincipal e -> e.Node.IsMe
+    | _ -> false
+
+/// Whether the auditor slot depends on more than constants and ME.
+let hasOpenAuditors (p: Pattern) : bool =
+    not (List.forall Walk.isClosed (Walk.auditorExprs p.Auditor))
+
+/// Where the node reads statements of the type.
+let readsOf (record: string) (node: Node) : Polarity.Look list =
     let ofInit, ofTransitions = Polarity.ofNode node
 
-    ofInit @ List.collect snd ofTransitions @ Polarity.ofUntil node
+    ofInit
+    @ List.collect snd ofTransitions
+    @ Polarity.ofUntil node
+    @ Polarity.ofSelectors node
     |> List.filter (fun l -> l.Pattern.Record = record)
+
+/// The patterns with which the node may cite statements of the type that it has received.
+let private forwards (record: string) (node: Node) : Pattern list =
+    [
+        for s in Walk.nodeStatements node do
+            match s.Node with
+            | PublishStatement p -> yield! Walk.citedPatterns p
+            | _ -> ()
+    ]
+    |> List.filter (fun p -> p.Record = record && not (isOwn p))
+
+/// The patterns with which the node reads or cites statements of the type.
+let patternsOf (record: string) (node: Node) : Pattern list =
+    (readsOf record node |> List.map _.Pattern) @ forwards record node
 
 /// The other NODEs that may run at the node's principal.
 let private colocated (program: Program) (node: Node) : Node list =
@@ -73,7 +113,7 @@ let private isCited (program: Program) (record: string) : bool =
     not ((Walk.retired program.Nodes).Contains record)
 
 let private drops (node: Node) (record: string) : bool =
-    not (looksAt record node).IsEmpty
+    not (patternsOf record node).IsEmpty
     && not ((Growth.Retirement.negated node).Contains record)
 
 /// Whether the node might miss a statement that it has retired, although the reduced machine finds no trigger that uses one.
@@ -85,12 +125,13 @@ let private mayMiss (program: Program) (node: Node) (record: string) : bool =
             | (OneOf _ | ThePrincipal _), Some { Type = TRecord _ } -> true
             | _ -> false)
 
-    let looks = looksAt record node
+    let looks = readsOf record node
 
     if drops node record then
         isCited program record || not (List.forall namesStatement looks)
     else
-        isCited program record && looks |> List.exists _.IsTrigger
+        isCited program record
+        && (looks |> List.exists _.IsTrigger || not (forwards record node).IsEmpty)
 
 /// Whether the node's RETIREs of the type can change what is due anywhere.
 let private matters (program: Program) (node: Node, record: string) : bool =
@@ -98,61 +139,64 @@ let private matters (program: Program) (node: Node, record: string) : bool =
     || node :: colocated program node
        |> List.exists (Walk.nodeStatements >> publishes record)
 
-/// Whether the expression reads the pool or calls an EXTERN.
-let rec private readsOutside (node: Node) (e: Expr) : bool =
+/// Whether evaluating the expression chooses the result of an EXTERN READS.
+let rec private chooses (isChosen: string -> bool) (node: Node) (e: Expr) : bool =
     e
     |> Walk.exists (fun e ->
         match e.Node with
-        | Known _
-        | CallPure _
-        | CallReads _ -> true
-        | SetComprehension(_, qualifiers)
-        | MapComprehension(_, _, qualifiers) -> qualifiers |> List.exists _.IsFromKnown
+        | CallReads(name, _) -> isChosen name
         | CallNodeFunction(_, name, _) ->
             node.Functions
-            |> List.exists (fun f -> f.Name = name && readsOutside node f.Body)
+            |> List.exists (fun f -> f.Name = name && chooses isChosen node f.Body)
         | _ -> false)
 
-/// Why the node's RETIREs of the type are not modelled, if they are not.
-let private obstacle (program: Program) (node: Node, record: string) : string option =
-    let patterns = retiresOf node |> List.filter (fun p -> p.Record = record)
+/// Whether the slots or fields of a quorum pattern use the issuer set that it binds.
+let usesIssuerSet (p: Pattern) : bool =
+    match p.Issuer with
+    | AtLeast(Some b, _, _)
+    | ExactlyMany(b, _, _) ->
+        Walk.patternExprs p
+        |> List.exists (fun e -> (Walk.localNames e).Contains b.Name)
+    | _ -> false
 
-    let isPerStatement (p: Pattern) : bool =
-        (p.Issuer.IsAnyIssuer || p.Issuer.IsThePrincipal || p.Issuer.IsOneOf)
-        && p.Fields |> List.forall (fun f -> f.IsEquals || f.IsUnivalent)
-
-    let usesType (n: Node) : bool =
-        publishes record (Walk.nodeStatements n) || not (looksAt record n).IsEmpty
-
-    if not (List.forall isPerStatement patterns) then
-        Some "a RETIRE of it has a quorum or a multivalent field"
-    elif patterns |> List.collect Walk.patternExprs |> List.exists (readsOutside node) then
-        Some "a RETIRE of it reads KNOWN or an EXTERN"
-    elif List.exists usesType (colocated program node) then
-        Some "two NODEs of one principal use it"
-    elif not (drops node record) && mayMiss program node record then
-        Some "it is cited, and read both in a trigger and negatively"
+/// Why the pattern of a CITING or RETIRE, which evaluates `exprs`, is no test of single statements, if it is none.
+let selectorObstacle (isChosen: string -> bool) (node: Node) (exprs: Expr list) (p: Pattern) : string option =
+    if usesIssuerSet p then
+        Some "uses its own issuer set"
+    elif List.exists (chooses isChosen node) exprs then
+        Some "calls an EXTERN READS that the MODEL does not define"
     else
         None
 
-/// Whether a held lie may fail the slots of one of the node's RETIREs. A lie is held in the weakest form that a pattern asks for, but
-/// its issuer may have sent a stronger one, so the machine drops it regardless.
-let private dropsLiesEagerly (node: Node, record: string) : bool =
-    let isFixed (e: Expr) : bool = e.Node.IsRoleSet || e.Node.IsMe
+/// Why the node's RETIREs of the type are not modelled, if they are not.
+let private obstacle (program: Program) (isChosen: string -> bool) (node: Node, record: string) : string option =
+    let usesType (n: Node) : bool =
+        publishes record (Walk.nodeStatements n) || not (patternsOf record n).IsEmpty
 
-    let implies (look: Pattern) (p: Pattern) : bool =
+    if List.exists usesType (colocated program node) then
+        Some "two NODEs of one principal use it"
+    else
+        retiresOf node
+        |> List.filter (fun p -> p.Record = record)
+        |> List.tryPick (fun p -> selectorObstacle isChosen node (Walk.patternExprs p) p)
+        |> Option.map (fun why -> "a RETIRE of it " + why)
+
+/// The node's RETIREs whose slots a held lie may fail: a lie is held in the weakest form that some pattern asks for.
+let private strictRetires (node: Node, record: string) : Pattern list =
+    let implies (p: Pattern) (look: Pattern) : bool =
         (p.Verifier.IsAnyVerifier || look.Verifier.IsVerifierMe)
-        && (p.Auditor.IsNoAuditor
-            || p.Auditor = look.Auditor && List.forall isFixed (Walk.auditorExprs p.Auditor))
-
-    let isOwn (p: Pattern) : bool =
-        match p.Issuer with
-        | ThePrincipal e -> e.Node.IsMe
-        | _ -> false
+        && (p.Auditor.IsNoAuditor || p.Auditor = look.Auditor && not (hasOpenAuditors p))
 
     retiresOf node
     |> List.filter (fun p -> p.Record = record && not (isOwn p))
-    |> List.exists (fun p -> looksAt record node |> List.exists (fun l -> not (implies l.Pattern p)))
+    |> List.filter (fun p -> not (List.forall (implies p) (patternsOf record node)))
+
+/// Whether a lie can be made to pass the auditor slot before it is known where and when the RETIRE runs.
+let private hasFixedAuditors (p: Pattern) : bool =
+    match p.Auditor with
+    | AllAuditors { Node = SetLiteral [ { Node = Me } ] } -> true
+    | AllAuditors e -> Walk.isClosed e && not (Walk.exists _.Node.IsMe e)
+    | _ -> true
 
 let private neverDue (node: Node, record: string) : (string * string) list =
     [
@@ -166,8 +210,8 @@ let private isPublishedPeriodically (program: Program) (record: string) : bool =
     |> List.collect _.Transitions
     |> List.exists (fun t -> isPeriodic t && publishes record (Walk.statements t.Body))
 
-/// Classifies the RETIREs of a program.
-let make (program: Program) : RetirePlan =
+/// Classifies the RETIREs of a program. `isChosen`: the EXTERN's results are chosen.
+let make (program: Program) (isChosen: string -> bool) : RetirePlan =
     let relevant =
         [
             for node in program.Nodes do
@@ -178,7 +222,7 @@ let make (program: Program) : RetirePlan =
 
     let obstacles =
         relevant
-        |> List.choose (fun site -> obstacle program site |> Option.map (fun why -> snd site, why))
+        |> List.choose (fun site -> obstacle program isChosen site |> Option.map (fun why -> snd site, why))
         |> List.distinctBy fst
 
     let unpromised = obstacles |> List.map fst |> Set.ofList
@@ -186,7 +230,18 @@ let make (program: Program) : RetirePlan =
     let approximated, effective =
         relevant |> List.partition (snd >> unpromised.Contains)
 
-    let dropping = effective |> List.filter (fun (node, record) -> drops node record)
+    let dropping, keeping =
+        effective |> List.partition (fun (node, record) -> drops node record)
+
+    let shelving =
+        keeping |> List.filter (fun (node, record) -> mayMiss program node record)
+
+    let strict, eager =
+        dropping @ shelving
+        |> List.filter (fun _ -> hasLies program)
+        |> List.collect strictRetires
+        |> List.groupBy _.Record
+        |> List.partition (snd >> List.forall hasFixedAuditors)
 
     let byRole (sites: (Node * string) list) =
         set [ for node, record in sites -> node.Role, record ]
@@ -194,6 +249,8 @@ let make (program: Program) : RetirePlan =
     {
         Effective = byRole effective
         Dropping = byRole dropping
+        Shelving = byRole shelving
+        Strict = Map.ofList strict
         Recurring =
             effective
             |> List.map snd
@@ -205,8 +262,39 @@ let make (program: Program) : RetirePlan =
             [
                 for record, why in obstacles do
                     $"that {record} is promised until it is RETIREd ({why})"
-                if program.Faults |> List.exists _.Kind.IsByzantine then
-                    for record in dropping |> List.filter dropsLiesEagerly |> List.map snd |> List.distinct do
-                        $"that a lie of type {record} stays held if it fails the verifier or auditor slot of a RETIRE"
+                for record, _ in eager do
+                    $"that a lie of type {record} stays held if it fails the slots of a RETIRE (an auditor slot is not constant)"
             ]
     }
+
+/// The pattern that also asks for what the slots of a RETIRE ask for.
+let private strengthen (retire: Pattern) (p: Pattern) : Pattern =
+    { p with
+        Verifier =
+            if retire.Verifier.IsVerifierMe then
+                VerifierMe
+            else
+                p.Verifier
+        Auditor =
+            match retire.Auditor, p.Auditor with
+            | NoAuditor, slot
+            | slot, NoAuditor -> slot
+            | AllAuditors a, AllAuditors b when a = b -> p.Auditor
+            | AllAuditors a, AllAuditors b ->
+                AllAuditors
+                    { a with
+                        Node = Binary(BinaryOp.Union, a, b)
+                        Type = TSet TPrincipal
+                    }
+            | _ -> UniversallyAuditable
+    }
+
+/// If the type has strict RETIREs and the node may retire or cite its lies, patterns for all the forms in which they arrive there.
+let strictForms (plan: RetirePlan) (record: string) (node: Node) : Pattern list =
+    match plan.Strict.TryFind record with
+    | Some retires when plan.Effective.Contains(node.Role, record) || not (forwards record node).IsEmpty ->
+        (patternsOf record node, retires)
+        ||> List.fold (fun forms retire ->
+            forms @ List.map (strengthen retire) forms
+            |> List.distinctBy (fun p -> p.Verifier, p.Auditor))
+    | _ -> []

@@ -177,9 +177,14 @@ let private crashAction (e: Emission) (all: string list) : Unit list =
         let promises =
             Promises.sites e |> List.map (fun site -> site.Role, stateName e site.Key)
 
-        let others =
-            all
-            |> List.filter (fun v -> v <> crashed && not (List.exists (fun (_, p) -> p = v) promises))
+        let citations = Cited.all e |> List.collect _.Keys |> List.map (stateName e)
+        let others = List.except (crashed :: List.map snd promises @ citations) all
+
+        let uncited (variable: string) : Expr =
+            let isOfOther (via: Expr) : Expr =
+                negate (equal (Field(via, "by")) (Name self))
+
+            equal (Prime(Name variable)) (Cited.whereCarrier e isOfOther (Name variable))
 
         // Its promises end with it: who would send again is gone.
         let forgotten =
@@ -204,7 +209,7 @@ let private crashAction (e: Emission) (all: string list) : Unit list =
                               isIn (Name self) (Name(stateName e "mayCrash"))
                               Infix("\\notin", Name self, Name crashed)
                               equal (Prime(Name crashed)) (Infix("\\cup", Name crashed, Set [ Name self ]))
-                              conj forgotten
+                              conj (forgotten @ List.map uncited citations)
                               Prefix("UNCHANGED", Tuple(others |> List.map Name))
                           ]) with
                     Comments = [ "A principal stops for good." ]

@@ -73,7 +73,7 @@ let owed (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) (idle: 
         let clauses, _ =
             matched place plan (fun p ->
                 (if node.Explicit.Contains p.Record then
-                     Holding place.Held[p.Record]
+                     Holding(Sure.unshelved e node p.Record self place.Held[p.Record])
                  else
                      Holding(Sure.sure e role p.Record self)),
                 false)
@@ -115,21 +115,32 @@ let arrivals (e: Emission) (all: string list) (node: Plan.NodePlan) : Step list 
         let known = stateName e (knownName role record)
         let name = e.Names.Global($"arrive {role} {record}", "Arrive" + legal record)
 
+        let usable (self: Expr) : Expr =
+            Sure.unshelved e node record self (at known self)
+
+        let coming = union (offered e role record self) (Cited.offeredTo e record self)
+
+        let unshelving =
+            [
+                if node.Shelves.Contains record then
+                    stateName e (Retires.shelvedKey record)
+            ]
+
+        let effects =
+            [
+                update known self (Infix("\\cup", Name "@", Set [ Name stm ]))
+                for shelved in unshelving do
+                    equal (Prime(Name shelved)) (Infix("\\", Name shelved, Set [ Retires.entry self (Name stm) ]))
+                yield! unchanged all (known :: unshelving)
+            ]
+
         let arrive =
             { define
                   name
                   [ selfName ]
                   (conj (
                       alive e node self true
-                      @ [
-                          Exists(
-                              [ bound stm (Infix("\\", offered e role record self, at known self)) ],
-                              conj (
-                                  update known self (Infix("\\cup", Name "@", Set [ Name stm ]))
-                                  :: unchanged all [ known ]
-                              )
-                          )
-                      ]
+                      @ [ Exists([ bound stm (Infix("\\", coming, usable self)) ], conj effects) ]
                   )) with
                 Comments = [ $"One {record} statement arrives." ]
             }
@@ -148,7 +159,7 @@ let arrivals (e: Emission) (all: string list) (node: Plan.NodePlan) : Step list 
                           [ selfName ]
                           (owedWhere
                               (alive e node self true)
-                              (Infix("\\", Sure.sure e role record self, at known self))
+                              (Infix("\\", Sure.sure e role record self, usable self))
                               (Set [])) with
                         Comments = [ $"The {record} statements that are promised to self and have not arrived." ]
                     }
@@ -223,6 +234,15 @@ let calls (e: Emission) (all: string list) (node: Plan.NodePlan) : Step list =
             Once = true
         })
 
+/// The updates, by variable, that keep only the citations whose carrier is still promised in the next state.
+let private lapses (e: Emission) (carrier: string) : (string * Expr) list =
+    [
+        for v in Cited.carriedBy e carrier do
+            let cited = stateName e (v.Key "cited")
+            let stays = Cited.whereCarrier e (Sure.promised e carrier >> Prime) (Name cited)
+            cited, equal (Prime(Name cited)) stays
+    ]
+
 /// Promises whose UNTIL holds: they end, and their node holds from then on what it used for that.
 let ends (e: Emission) (all: string list) (node: Plan.NodePlan) : Step list =
     let role = node.Node.Role
@@ -243,30 +263,35 @@ let ends (e: Emission) (all: string list) (node: Plan.NodePlan) : Step list =
 
         let isExplicit = node.Explicit.Contains until.Record
 
+        let source =
+            if isExplicit then
+                Holding(Sure.unshelved e node until.Record self (at known self))
+            else
+                Available
+
         let m =
             matchPattern
                 place
-                { plainly (if isExplicit then Holding(at known self) else Available) with
-                    Track = not isExplicit && Sure.mayFade e until.Record until.Verifier
+                { plainly source with
+                    Track = not isExplicit && Sure.mayFade e role until.Record until.Verifier
                 }
                 until
 
         let ended = update promised self (Infix("\\", Name "@", Set [ Name p ]))
 
+        let remembered =
+            [
+                if not m.Uses.IsEmpty then
+                    let used = Sure.fading e role until.Record self (List.reduce union m.Uses)
+                    known, update known self (Infix("\\cup", Name "@", used))
+            ]
+
+        let lapsed = lapses e site.Publish.RecordType
+        let changed = promised :: List.map fst (remembered @ lapsed)
+
+        // The citations come last: they read the next state.
         let inner =
-            match m.Uses with
-            | [] -> conj (ended :: unchanged all [ promised ])
-            | uses ->
-                conj (
-                    [
-                        ended
-                        update
-                            known
-                            self
-                            (Infix("\\cup", Name "@", Sure.fading e until.Record self (List.reduce union uses)))
-                    ]
-                    @ unchanged all [ promised; known ]
-                )
+            conj (ended :: List.map snd remembered @ unchanged all changed @ List.map snd lapsed)
 
         let clauses = Bind(p, at promised self) :: m.Clauses
 

@@ -183,6 +183,10 @@ let private operatorSections
                 "fading"
                 "republished"
                 "promised"
+                "unshelved"
+                "citable"
+                "citations"
+                "cited"
                 "sure"
             ]
 

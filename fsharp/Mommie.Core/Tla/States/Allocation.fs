@@ -157,6 +157,15 @@ let allocate (e: Emission) =
     for record in Retires.records e do
         named e (Key.state (Retires.key record)) ("retired" + legal record) |> ignore
 
+    for record in Retires.shelvedRecords e do
+        named e (Key.state (Retires.shelvedKey record)) ("shelved" + legal record)
+        |> ignore
+
+    for v in Cited.all e do
+        for kind, _ in v.Kinds do
+            named e (Key.state (v.Key kind)) $"{kind}{legal v.Record}By{legal v.Carrier}"
+            |> ignore
+
     for site in Promises.sites e do
         named e (Key.state site.Key) ("promised" + legal site.Publish.RecordType)
         |> ignore

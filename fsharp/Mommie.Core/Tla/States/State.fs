@@ -177,6 +177,13 @@ let stateVariables (e: Emission) : StateVariable list =
         if Timeouts.allowsEarly e.Plan then
             yield variable "early" "how many TIMELY timeouts have expired early" (Int 0L)
 
+        for record in Retires.shelvedRecords e do
+            yield variable (Retires.shelvedKey record) $"who keeps which retired {record} statement" (Set [])
+
+        for v in Cited.all e do
+            for kind, meaning in v.Kinds do
+                yield variable (v.Key kind) meaning (Set [])
+
         for record in e.Plan.Published do
             yield variable ("published " + record) $"the {record} statements of honest issuers" (Set [])
         if e.Plan.Crashes then

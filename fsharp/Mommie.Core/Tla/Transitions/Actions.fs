@@ -120,11 +120,11 @@ let private action
     let clauses, uses =
         matched place plan (fun p ->
             if intakeTypes.Contains p.Record || node.Explicit.Contains p.Record then
-                Holding place.Held[p.Record], false
+                Holding(Sure.unshelved e node p.Record self place.Held[p.Record]), false
             else
                 Available,
                 List.contains p.Record node.Tracked
-                && (e.Plan.Live.IsNone || Sure.mayFade e p.Record p.Verifier))
+                && (e.Plan.Live.IsNone || Sure.mayFade e role p.Record p.Verifier))
 
     // What is held after the firing, of the tracked types that it uses.
     let heldAfter =
@@ -140,7 +140,7 @@ let private action
                     if e.Plan.Live.IsNone then
                         List.fold union known sets
                     else
-                        union known (Sure.fading e record self (List.reduce union sets))
+                        union known (Sure.fading e role record self (List.reduce union sets))
 
                 Some(record, name, value))
 

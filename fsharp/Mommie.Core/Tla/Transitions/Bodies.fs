@@ -101,6 +101,7 @@ and private step (s: Statement) (r: Run) : Run =
         }
         |> promise p
         |> Retires.publish p.RecordType statement
+        |> Cites.publish p statement
     | Emit(_, args) ->
         // What is emitted is not state, but an argument without a value ends the run.
         snd (arguments args r)

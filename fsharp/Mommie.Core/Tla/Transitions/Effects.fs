@@ -94,10 +94,10 @@ let offered (e: Emission) (role: string) (record: string) self =
     Apply(e.Demand("offered " + role + " " + record, "Offered" + legal record), [ self ])
 
 /// Whether a node holds what it publishes to itself at once: in the machine for a temporal property only what would arrive by a step of its own, since
-/// anything else is sure without that. Of a type that the node drops, the body sees to it (`Retires`).
+/// anything else is sure without that. Of a type that the node drops or shelves, the body sees to it (`Retires`).
 let private takesInOwn (e: Emission) (node: Plan.NodePlan) (record: string) =
     e.Plan.Live.IsNone
-    || node.Explicit.Contains record && not (node.Drops.Contains record)
+    || node.Explicit.Contains record && not (node.Releases record)
 
 /// What is common to a firing and to INIT: the body's items, the updates and what stays the same.
 let finish

@@ -68,7 +68,9 @@ let private orderFree (em: Emission) role (b: Binder) (body: Statement list) =
             | Binary(BinaryOp.Union, added, { Node = Variable w }) -> w = v && clean added
             | _ -> false
         | AssignAt(_, k, e) -> ownKey k && clean k && clean e
-        | PublishStatement p -> List.forall clean [ p.Verifiers; p.Auditors; p.Record ]
+        | PublishStatement p ->
+            List.forall clean [ p.Verifiers; p.Auditors; p.Record ]
+            && not (Cites.isEffective em p)
         | Retire p -> not (Retires.isEffective em role p.Record))
 
 let private mayFail (item: Item) : bool = item.IsChecked || item.IsNeeded

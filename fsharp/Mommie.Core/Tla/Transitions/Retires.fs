@@ -20,7 +20,14 @@ let records (e: Emission) : string list =
     e.Plan.Published
     |> List.filter (fun record -> e.Plan.Live |> Option.exists (fun live -> live.Retire.Retires record))
 
-/// The member of that variable which says that the principal has retired the statement.
+/// The key of the variable that says who keeps which retired statement for KNOWN and UNLESS.
+let shelvedKey (record: string) : string = "shelved " + record
+
+/// The record types that have that variable.
+let shelvedRecords (e: Emission) : string list =
+    e.Plan.Nodes |> List.collect (_.Shelves >> Set.toList) |> List.distinct
+
+/// The member of either variable which says that the principal has retired the statement.
 let entry (principal: Expr) (statement: Expr) : Expr =
     Record [ "at", principal; "stm", statement ]
 
@@ -36,6 +43,13 @@ let private knownKey (r: Run) (record: string) : string = $"known {r.Scope.Role.
 
 let private write (key: string) (value: Expr) (r: Run) : Run =
     { r with Pool = r.Pool.Add(key, value) }
+
+let private onlyIf (condition: bool) (effect: Run -> Run) : Run -> Run = if condition then effect else id
+
+/// The node's entries for these statements.
+let private entries (r: Run) (statements: Expr) : Expr =
+    let name = r.Scope.Emission.Names.Fresh "stm"
+    Image(entry r.Scope.Self (Name name), [ bound name statements ])
 
 /// Changes the node's part of a variable; `change` is given the old value.
 let private update (key: string) (change: Expr -> Expr) (r: Run) : Run =
@@ -72,62 +86,16 @@ let publish (record: string) (statement: Expr) (r: Run) : Run =
 
         let r = write (key record) anew r
 
-        if node.Drops.Contains record && node.Explicit.Contains record then
+        if node.Releases record && node.Explicit.Contains record then
             let own =
                 Apply(em.Demand("own", "OwnStatements"), [ r.Scope.Self; Set [ statement ] ])
 
-            update (knownKey r record) (fun held -> union held own) r
+            r
+            |> update (knownKey r record) (fun held -> union held own)
+            |> onlyIf (node.Shelves.Contains record) (fun r ->
+                Cited.change (shelvedKey record) (fun shelved -> Infix("\\", shelved, entries r own)) r)
         else
             r
-
-/// Whether a statement matches a single-issuer pattern. `mine`: the node is a verifier. A lie passes the verifier and auditor slots.
-let private matches (outer: Scope) (p: Pattern) (statement: Expr) (mine: Expr) (isLie: Expr) : Expr =
-    let em = outer.Emission
-    let issuer, record = Field(statement, "by"), Field(statement, "rec")
-
-    let locals =
-        [
-            match p.Issuer with
-            | OneOf(b, _) -> b.Name, issuer
-            | _ -> ()
-            for b in Option.toList p.Binder do
-                b.Name, record
-        ]
-
-    let value =
-        expr
-            { outer with
-                Issuer = Some issuer
-                Locals = List.foldBack (fun (name, x) -> Map.add name x) locals outer.Locals
-            }
-
-    let covers (wanted: Expr) : Expr =
-        disj
-            [
-                isLie
-                Apply(em.Demand("covers", "Covers"), [ Field(statement, "aud"); wanted ])
-            ]
-
-    conj
-        [
-            if p.Verifier.IsVerifierMe then
-                disj [ isLie; mine ]
-            match p.Issuer with
-            | ThePrincipal e -> equal issuer (value e)
-            | OneOf(_, e) -> isIn issuer (value e)
-            | _ -> ()
-            match p.Auditor with
-            | NoAuditor -> ()
-            | UniversallyAuditable -> covers (Set [ Name "ANYONE" ])
-            | AllAuditors e -> covers (value e)
-            for declared, wanted in List.zip (recordOf em.Program p.Record).Fields p.Fields do
-                match wanted with
-                | Equals e -> equal (Field(record, field declared.Name)) (value e)
-                | _ -> ()
-            for e in p.Is do
-                equal record (value e)
-            yield! List.map value p.Where
-        ]
 
 /// The published statements that the RETIRE covers: the node's own, and those that it has received, or may have.
 let private covered (p: Pattern) (r: Run) : Expr =
@@ -150,7 +118,7 @@ let private covered (p: Pattern) (r: Run) : Expr =
         conj
             [
                 disj [ equal (Field(Name name, "by")) self; isReceived ]
-                matches r.Scope p (Name name) mine (Bool false)
+                Selectors.matches r.Scope p (Name name) mine (Bool false)
             ]
     )
 
@@ -171,39 +139,72 @@ let private endPromises (record: string) (statements: Expr) (r: Run) : Run =
 /// Notes the published statements that the RETIRE covers.
 let private note (p: Pattern) (r: Run) : Run =
     let em = r.Scope.Emission
-    let retiring, name = em.Names.Fresh "retiring", em.Names.Fresh "stm"
-    let entries = Image(entry r.Scope.Self (Name name), [ bound name (Name retiring) ])
+    let retiring = em.Names.Fresh "retiring"
+    let noted = entries r (Name retiring)
 
     r
     |> add (Defined(retiring, covered p r))
-    |> write (key p.Record) (union (pool em r (key p.Record)) entries)
+    |> write (key p.Record) (union (pool em r (key p.Record)) noted)
     |> endPromises p.Record (Name retiring)
+    |> Cited.forget p.Record (Name retiring)
+
+/// Whether a statement, as held, matches the RETIRE. Unless its type has strict RETIREs, a lie passes the verifier and auditor slots.
+let private matchesHeld (p: Pattern) (r: Run) (held: Expr) : Expr =
+    let em = r.Scope.Emission
+
+    let passes =
+        if em.Plan.Live.Value.Retire.Strict.ContainsKey p.Record then
+            Bool false
+        else
+            Selectors.isLie em held
+
+    Selectors.matches r.Scope p held (Field(held, "mine")) passes
 
 /// Removes the matches from what the node holds.
 let private drop (p: Pattern) (r: Run) : Run =
+    let name = r.Scope.Emission.Names.Fresh "stm"
+    let stays = negate (matchesHeld p r (Name name))
+    update (knownKey r p.Record) (fun held -> Filter(bound name held, stays)) r
+
+/// The matches that the node holds.
+let private heldMatches (p: Pattern) (r: Run) : Expr =
     let em = r.Scope.Emission
     let name = em.Names.Fresh "stm"
+    Filter(bound name (At(pool em r (knownKey r p.Record), r.Scope.Self)), matchesHeld p r (Name name))
 
-    let isLie =
-        if em.Plan.Byzantine then
-            isIn (Field(Name name, "by")) (byz em)
-        else
-            Bool false
+let private shelve (p: Pattern) (r: Run) : Run =
+    Cited.change (shelvedKey p.Record) (fun shelved -> union shelved (entries r (heldMatches p r))) r
 
-    let stays = negate (matches r.Scope p (Name name) (Field(Name name, "mine")) isLie)
-    update (knownKey r p.Record) (fun held -> Filter(bound name held, stays)) r
+/// Ends the citations that may have brought a match. The issuer of a cited lie may have made the receiver a verifier too.
+let private spend (p: Pattern) (r: Run) : Run =
+    let em = r.Scope.Emission
+
+    if (nodeOf r).Explicit.Contains p.Record then
+        let gone = em.Names.Fresh "gone"
+
+        let hasArrived (cited: Expr) : Expr =
+            disj
+                [
+                    isIn cited (Name gone)
+                    if em.Plan.Byzantine then
+                        conj [ Selectors.isLie em cited; isIn (Cited.asVerifier cited) (Name gone) ]
+                ]
+
+        r |> add (Defined(gone, heldMatches p r)) |> Cited.spend p.Record hasArrived
+    else
+        Cited.spend p.Record (matchesHeld p r) r
 
 /// The effect of a RETIRE.
 let retire (p: Pattern) (r: Run) : Run =
     let em, node = r.Scope.Emission, nodeOf r
 
-    let onlyIf (condition: bool) (effect: Run -> Run) : Run -> Run = if condition then effect else id
-
     if isEffective em node.Node.Role p.Record then
         r
         |> settle (Walk.patternExprs p)
-        |> onlyIf (node.Drops.Contains p.Record && node.Explicit.Contains p.Record) (named (knownKey r p.Record))
+        |> onlyIf (node.Releases p.Record && node.Explicit.Contains p.Record) (named (knownKey r p.Record))
         |> onlyIf (List.contains p.Record em.Plan.Published) (note p)
+        |> onlyIf (node.Releases p.Record && not (Cited.ofRecord em p.Record).IsEmpty) (spend p)
         |> onlyIf (node.Drops.Contains p.Record) (drop p)
+        |> onlyIf (node.Shelves.Contains p.Record) (shelve p)
     else
         r

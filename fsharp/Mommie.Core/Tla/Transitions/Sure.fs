@@ -16,19 +16,33 @@ let private isRetired (e: Emission) record =
 let private isUntil (e: Emission) record = (live e).Until.Contains record
 
 /// Whether what a pattern with this slot uses of the record type may have to be remembered: where not, it is all sure for good.
-let mayFade (e: Emission) (record: string) (slot: VerifierSlot) =
+let mayFade (e: Emission) (role: string) (record: string) (slot: VerifierSlot) =
     e.Plan.Byzantine
     || e.Plan.Crashes
     || isRetired e record
     || isUntil e record
     || slot <> VerifierMe
+    || (live e).Cite.Remembered.Contains(role, record)
 
 /// Of statements used, as held: those that are not sure for good.
-let fading (e: Emission) (record: string) self (used: Expr) =
+let fading (e: Emission) (role: string) (record: string) self (used: Expr) =
     if isRetired e record then
         used
+    elif (live e).Cite.Remembered.Contains(role, record) then
+        Apply(e.Demand($"fading {record} cited", "Remembered" + legal record), [ self; used ])
     else
         Apply(e.Demand("fading " + record, "Fading" + legal record), [ self; used ])
+
+/// Those of a node's held statements that its triggers see: it has not shelved them.
+let unshelved (e: Emission) (node: Plan.NodePlan) (record: string) (self: Expr) (held: Expr) : Expr =
+    if node.Shelves.Contains record then
+        Apply(e.Demand("unshelved " + record, "Unshelved" + legal record), [ self; held ])
+    else
+        held
+
+/// Whether the issuer of a published statement has neither crashed nor seen its UNTIL hold.
+let promised (e: Emission) (record: string) (statement: Expr) : Expr =
+    Apply(e.Demand("promised " + record, "Promised" + legal record), [ statement ])
 
 /// What is sure of a node, of a record type that it tracks.
 let sure (e: Emission) (role: string) (record: string) self =
@@ -45,7 +59,7 @@ let definition (e: Emission) (l: Letters) (words: string array) : Definition opt
         let by = Field(Name stm, "by")
 
         let lasting =
-            if isUntil e record then
+            if isUntil e record || words.Length > 2 then
                 equal by (Name n)
             elif e.Plan.Crashes then
                 disj [ equal by (Name n); Infix("\\notin", by, Name(stateName e "mayCrash")) ]
@@ -65,6 +79,8 @@ let definition (e: Emission) (l: Letters) (words: string array) : Definition opt
         |> commented
             [
                 $"The {record} statements of S that n must remember: they are not sure for good."
+                if words.Length > 2 then
+                    "It may have to cite the others' statements."
             ]
     | "sure" ->
         let role, record = words[1], words[2]
@@ -84,13 +100,7 @@ let definition (e: Emission) (l: Letters) (words: string array) : Definition opt
 
                 let arrives =
                     if e.Plan.Crashes || isUntil e record then
-                        [
-                            disj
-                                [
-                                    equal (Field(st, "by")) (Name n)
-                                    Apply(e.Demand("promised " + record, "Promised" + legal record), [ st ])
-                                ]
-                        ]
+                        [ disj [ equal (Field(st, "by")) (Name n); promised e record st ] ]
                     else
                         []
 
@@ -110,10 +120,23 @@ let definition (e: Emission) (l: Letters) (words: string array) : Definition opt
                 )
             | _ -> Set []
 
-        define name [ n ] (union known arriving)
+        // Only a citation brings back a shelved statement.
+        let direct =
+            unshelved e (Plan.nodeOf e.Plan role) record (Name n) (union known arriving)
+
+        define name [ n ] (union direct (Cited.promisedTo e record (Name n)))
         |> commented
             [
                 $"The {record} statements that n holds, or that are promised to it and so arrive."
+            ]
+    | "unshelved" ->
+        let stm = e.Names.Fresh "stm"
+        let shelved = Name(stateName e (Retires.shelvedKey words[1]))
+
+        define name [ n; s ] (Filter(bound stm (Name s), negate (isIn (Retires.entry (Name n) (Name stm)) shelved)))
+        |> commented
+            [
+                $"The {words[1]} statements of S that n has not retired since they last arrived."
             ]
     | "republished" ->
         let retired, r = e.Names.Fresh "retired", e.Names.Fresh "r"

@@ -30,6 +30,9 @@ type Context(world: World, liar: Universe.Liar) =
     /// The state that is read, and written by bodies (then a copy).
     member val State: View = null with get, set
 
+    /// The state in which the running body began.
+    member val Before: View = null with get, set
+
     /// The values of the local names of the unit being evaluated, by slot.
     member val Frame: Value[] = [||] with get, set
 

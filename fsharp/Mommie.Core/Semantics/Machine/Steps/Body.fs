@@ -40,8 +40,15 @@ let private otherOrders (items: Value[]) : Value[] list =
     else
         Array.rev items :: neighbours @ rotations
 
+/// A RETIRE's pattern as a test of single statements: running nodes ignore the size of a quorum.
+let private singly (p: Pattern) : Pattern =
+    match p.Issuer with
+    | AtLeast(_, issuers, _)
+    | ExactlyMany(_, issuers, _) -> { p with Issuer = AllOf issuers }
+    | _ -> p
+
 /// What a RETIRE is matched against. No trigger can use a statement of which the node is only the issuer, so such statements matter only if
-/// they can fill a quorum or make the pattern undefined. They are read only then, since that makes the step depend on the whole pool.
+/// they can make the pattern undefined. They are read only then, since that makes the step depend on the whole pool.
 let private retirable (node: Node) (p: Pattern) : Source =
     let publishes (s: Statement) : bool =
         match s.Node with
@@ -50,7 +57,7 @@ let private retirable (node: Node) (p: Pattern) : Source =
 
     if
         List.exists publishes (Mommie.Core.Model.Walk.nodeStatements node)
-        && (p.Issuer.IsAtLeast || p.Issuer.IsExactlyMany || not (Totality.totalPattern p))
+        && not (Totality.totalPattern p)
     then
         Source.Retirable
     else
@@ -237,8 +244,10 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
 
         // A later RETIRE of the same body must find the node's own copy.
         let holdsAtOnce =
-            scope.Node.Value.Drops.Contains p.RecordType
+            scope.Node.Value.Releases p.RecordType
             && scope.Node.Value.Explicit.Contains p.RecordType
+
+        let citations = Citing.compile compiler scope p
 
         fun ctx ->
             let v = verifiers ctx
@@ -251,6 +260,9 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
             | ValueSome place -> Retiring.republish ctx place statement
             | ValueNone -> ()
 
+            for cite in citations do
+                cite ctx statement
+
             match promise with
             | Some make ->
                 let held = ctx.Instance.Promises
@@ -261,6 +273,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
             | Some k when holdsAtOnce && contains v ctx.Me ->
                 let known = ctx.Instance.Known[k]
                 ctx.State[known] <- add ctx.State[known] (Pool.held ctx.Me true a x)
+                Retiring.unshelve world ctx.State p.RecordType ctx.Me (Pool.held ctx.Me true a x)
             | Some k when contains v ctx.Me -> ctx.OwnHeld.Add(struct (k, Pool.held ctx.Me true a x))
             | _ -> ()
     | Emit(name, args) ->
@@ -277,8 +290,12 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
         fun ctx ->
             if not (isTrue (condition ctx)) then
                 raise (AssertFails(e.Span, e))
+    | Retire p when RetirePlan.usesIssuerSet p ->
+        fun _ -> noValue p.Span "a RETIRE tests each statement on its own, so its pattern cannot use its issuer set"
     // A promise about later triggers, not a change of the state that is counted.
     | Retire p when world.Retires.Contains p.Record ->
+        let p = singly p
+
         let matching source =
             Matching.compile compiler scope source Use.None 1000 [] everyLie p
 

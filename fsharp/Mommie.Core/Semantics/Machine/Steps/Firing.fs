@@ -300,6 +300,7 @@ type Firing(started: Started) =
             visit: View -> Failure option -> unit
         ) =
         let held = ctx.Held
+        ctx.Before <- state
 
         ctx.EveryChoice(fun () ->
             let next = state.Copy()

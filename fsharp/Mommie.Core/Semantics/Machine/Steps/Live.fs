@@ -118,24 +118,32 @@ type LiveMachine(started: Started) =
                    && Value.Same(i.Principal, Pool.issuer s)
                    && state[i.Promises].Items |> Array.exists (Promise.isOf record s)))
 
-    /// What is sure of the node, of a tracked type.
+    /// What the node holds of a tracked type, less what it has shelved.
+    let usable (instance: Instance) (state: State) (k: int) : Value =
+        Retiring.unshelved world state (recordAt instance k) instance.Principal state[instance.Known[k]]
+
+    /// The statements of a type that their issuers promise to a principal, as it would hold them.
+    let addressed (state: State) (record: string) (n: Value) : Value =
+        match world.PublishedAt.TryGetValue record with
+        | true, place when not (live.Retire.Unpromised.Contains record) ->
+            state[place].Items
+            |> Array.filter (fun s ->
+                contains (Pool.verifiers s) n
+                && not (Retiring.hasRetired world state record n s)
+                && not (Retiring.hasRetired world state record (Pool.issuer s) s)
+                && (Value.Same(Pool.issuer s, n) || promised state record s))
+            |> Array.map (Pool.asHeld n)
+            |> set
+        | _ -> emptySet
+
+    /// What is sure of the node, of a tracked type. Only a citation brings back a shelved statement.
     let sure (instance: Instance) (state: State) k : Value =
         let n = instance.Principal
         let record = recordAt instance k
 
-        match world.PublishedAt.TryGetValue record with
-        | true, place when not (live.Retire.Unpromised.Contains record) ->
-            let arriving =
-                state[place].Items
-                |> Array.filter (fun s ->
-                    contains (Pool.verifiers s) n
-                    && not (Retiring.hasRetired world state record n s)
-                    && not (Retiring.hasRetired world state record (Pool.issuer s) s)
-                    && (Value.Same(Pool.issuer s, n) || promised state record s))
-                |> Array.map (Pool.asHeld n)
-
-            union state[instance.Known[k]] (set arriving)
-        | _ -> state[instance.Known[k]]
+        union state[instance.Known[k]] (addressed state record n)
+        |> Retiring.unshelved world state record n
+        |> union (Citations.promisedTo world state record n)
 
     let retirable = live.Retire.Retirable
 
@@ -146,6 +154,7 @@ type LiveMachine(started: Started) =
         && not (retirable.Contains u.Record)
         && (Value.Same(u.Issuer, instance.Principal)
             || not (live.Until.Contains u.Record)
+               && not (live.Cite.Remembered.Contains(instance.Plan.Node.Role, u.Record))
                && not (contains state[Place.mayCrash] u.Issuer))
 
     let holding (instance: Instance) (state: State) (held: Value[]) =
@@ -278,9 +287,17 @@ type LiveMachine(started: Started) =
                             for x in ctx.Liar.Lies(ctx.State, record) do
                                 arriving.Add(Pool.held l mine a x)
 
-                for h in (minus (set arriving) state[instance.Known[k]]).Items do
+                for cited in (Citations.promisedTo world state record n).Items do
+                    arriving.Add cited
+
+                    // Its issuer may have made the node a verifier too, so that a RETIRE matches it.
+                    if live.Retire.Strict.ContainsKey record && isByzantine state (Pool.issuer cited) then
+                        arriving.Add(Citations.asVerifier cited)
+
+                for h in (minus (set arriving) (usable instance state k)).Items do
                     let next = Array.copy state
                     next[instance.Known[k]] <- add state[instance.Known[k]] h
+                    Retiring.unshelve world (Plain next) record n h
                     firing.Clear()
                     ctx.Used.Add(usedOf record (isByzantine state (Pool.issuer h)) h)
 
@@ -319,6 +336,9 @@ type LiveMachine(started: Started) =
                         let held = holding instance state ctx.Held
                         instance.Known |> Array.iteri (fun k place -> next[place] <- held[k])
                         next[instance.Promises] <- minus state[instance.Promises] (sortedSet [| p |])
+
+                        for places in world.CitedAt do
+                            Citations.remove (Plain next) (promised next places.Carrier >> not) places.Cited
 
                         visit.Invoke(
                             {
@@ -436,7 +456,7 @@ type LiveMachine(started: Started) =
 
                     for k in 0 .. instance.Known.Length - 1 do
                         if isExplicit instance k then
-                            for h in (minus sures[k] state[instance.Known[k]]).Items do
+                            for h in (minus sures[k] (usable instance state k)).Items do
                                 visit (duty Trace.StepKind.Deliver index k h)
 
                     for i in callable index instance state do
@@ -463,6 +483,9 @@ type LiveMachine(started: Started) =
             transition index instance state t (MoveVisit counted)
 
     member _.World = world
+
+    /// The statements of the node's k-th tracked type that it holds or is promised.
+    member _.Sure(instance: Instance, state: State, k: int) : Value = sure instance state k
 
     /// Whether `Details` are wanted.
     member _.Tracing
@@ -517,6 +540,8 @@ type LiveMachine(started: Started) =
                     for other in world.Instances do
                         if other.Promises >= 0 && Value.Same(other.Principal, p) then
                             next[other.Promises] <- emptySet
+
+                    Citations.forget world (Plain next) (fun _ carrier -> Value.Same(Pool.issuer carrier, p))
 
                     visit.Invoke(
                         {

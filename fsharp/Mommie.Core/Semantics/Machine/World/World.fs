@@ -67,6 +67,24 @@ module Place =
     /// the first record type's published statements, when it has any
     let first = 5
 
+/// The places of the citations of one record type by another (see `Citations`).
+type CitationPlaces =
+    {
+        /// the type that cites
+        Carrier: string
+        /// the type that is cited
+        Record: string
+        Cited: int
+        /// the places of `attached` and `spent`, if a receiver may retire the type; a coarse machine leaves them empty
+        History: (int * int) option
+    }
+
+    /// The places that are in use.
+    member this.All: int list =
+        match this.History with
+        | Some(attached, spent) -> [ this.Cited; attached; spent ]
+        | None -> [ this.Cited ]
+
 /// Everything about a MODEL that does not change along a run.
 type World =
     {
@@ -106,6 +124,10 @@ type World =
         PublishedAt: Dictionary<string, int>
         /// by record type, in the machine for a temporal property: the place of its component `retired` (see `Retiring`)
         RetiredAt: Dictionary<string, int>
+        /// the same for its component `shelved`
+        ShelvedAt: Dictionary<string, int>
+        /// in the machine for a temporal property: the citations that are state
+        CitedAt: CitationPlaces list
         /// the place of the count of timeouts that expired early (see `Timeouts`), or -1
         EarlyAt: int
         /// the number of components of a state that count; behind them stand the statements retired, where the program has RETIRE
@@ -137,6 +159,24 @@ let private strings (program: Program) =
     |> Seq.sort
     |> Seq.map ofString
     |> Array.ofSeq
+
+/// Takes the places of the citations that are state.
+let private placeCitations (take: unit -> int) (live: Liveness) : CitationPlaces list =
+    [
+        for carrier, record in live.Cite.Pairs do
+            let history =
+                if live.Cite.Revocable.Contains record then
+                    Some(take (), take ())
+                else
+                    None
+
+            {
+                Carrier = carrier
+                Record = record
+                Cited = take ()
+                History = if live.Coarse then None else history
+            }
+    ]
 
 /// The world of a plan, constants not yet evaluated (see `Start.world`).
 let make (plan: Plan) : World =
@@ -176,6 +216,12 @@ let make (plan: Plan) : World =
         if plan.Live |> Option.exists (fun live -> live.Retire.Retires record) then
             retiredAt[record] <- take ()
 
+    let shelvedAt = Dictionary<string, int>()
+
+    for record in plan.Nodes |> List.map _.Shelves |> Set.unionMany do
+        shelvedAt[record] <- take ()
+
+    let citedAt = plan.Live |> Option.toList |> List.collect (placeCitations take)
     let earlyAt = if Timeouts.allowsEarly plan then take () else -1
 
     let queued input =
@@ -271,6 +317,8 @@ let make (plan: Plan) : World =
         InstanceOf = instanceOf
         PublishedAt = publishedAt
         RetiredAt = retiredAt
+        ShelvedAt = shelvedAt
+        CitedAt = citedAt
         EarlyAt = earlyAt
         Counted = counted
         Size = next

@@ -37,6 +37,12 @@ type Statements(request: Request, conditions: Conditions) =
         | Source.Retirable
         | Source.Published -> -1
 
+    // A trigger does not see the retired statements that the node keeps for KNOWN and UNLESS.
+    let shelved =
+        match request.Compiler.World.ShelvedAt.TryGetValue record with
+        | true, place when request.Index >= 0 -> place
+        | _ -> -1
+
     let wants (issuers: Value) (s: Value) =
         isAbsent issuers || contains issuers (Pool.issuer s)
 
@@ -66,7 +72,10 @@ type Statements(request: Request, conditions: Conditions) =
         | Source.Held, _ ->
             firstOf
                 ctx.Held[tracked].Items
-                (fun h -> wants issuers h && Pool.holds wantsMine auditors h)
+                (fun h ->
+                    wants issuers h
+                    && Pool.holds wantsMine auditors h
+                    && (shelved < 0 || not (contains state[shelved] (tuple [| ctx.Me; h |]))))
                 (fun h ->
                     {
                         Issuer = Pool.issuer h

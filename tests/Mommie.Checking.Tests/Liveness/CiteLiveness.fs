@@ -1,0 +1,76 @@
+/// Temporal properties of programs that cite: known verdicts, and random programs under three oracles.
+module Mommie.Checking.Tests.CiteLiveness
+
+open Expecto
+open Mommie.Core.Semantics
+open Mommie.Checking
+open Mommie.Checking.Result
+open Mommie.Checking.Tests.Programs
+open Mommie.Testing
+
+let private planOf (text: string) : Plan.Plan =
+    let program = typed text
+    Plan.live Plan.allReductions program program.Models.Head (List.last program.Properties)
+
+/// Compares the verdicts of a random program; returns those with and without its citations.
+let private compareOne (seed: int) : Verdict * Verdict =
+    let text = CiteGenerator.generate seed
+    let decide = RetireLiveness.decide 1_000L
+    let exact = without "lazy"
+    let verdict, ofBare = decide exact text, decide exact (CiteGenerator.uncited text)
+
+    if not verdict.IsUndecided then
+        let withArrivals = decide (without "deliver") text
+        Expect.isTrue (withArrivals.IsUndecided || withArrivals = verdict) $"seed {seed}, arrival steps:\n{text}"
+
+        let coarse = (Liveness.Stages.coarsely defaults (planOf text)).Verdict
+        Expect.isTrue (coarse.IsUndecided || coarse = verdict) $"seed {seed}, the coarse machine:\n{text}"
+
+    Expect.isFalse (verdict.IsViolated && ofBare.IsHolds) $"seed {seed}, CITING ends no guarantee:\n{text}"
+    verdict, ofBare
+
+[<Tests>]
+let tests: Test =
+    testList
+        "liveness with CITING"
+        [
+            for name, text, expected in CiteCases.all do
+                test name { RetireLiveness.checkCase text expected }
+
+            test "the explanation names the statement that is not cited" {
+                let result = check (CiteCases.withCitation "")
+
+                Expect.stringContains
+                    $"%A{result.Violation.Value.Values}"
+                    "of s1 need not arrive: neither it nor a statement CITING it is promised to d1"
+                    "why"
+            }
+
+            test "a citation that is not modelled leaves a counterexample undecided" {
+                let text = CiteCases.withCitation "CITING [q S >= 1, _, D] Ev {{ k == COUNT(q); }}"
+                Expect.stringContains (word (check text)) "its CITING uses its own issuer set" "why"
+            }
+
+            test "a citation of what is promised anyway adds no state" {
+                let text =
+                    program
+                        ""
+                        "RECORD X { }"
+                        "TRANSITION Echo WHEN [_, _, R] X @@{ PUBLISH [ME, R, R] X() CITING [_, _, R] X; @@}"
+                        "TRUE\nPROPERTY P : EVENTUALLY TRUE"
+                        "R = {u, w};"
+
+                Expect.isEmpty (planOf text).Live.Value.Cite.Pairs "components"
+            }
+
+            test "random programs agree with arrival steps, the coarse machine, and the program without CITING" {
+                let count = Tier.pick 16 600
+                let verdicts = List.map compareOne [ 1..count ]
+
+                let isCommon (pair: Verdict * Verdict) : bool =
+                    (List.filter ((=) pair) verdicts).Length > count / 20
+
+                Expect.isTrue (isCommon (Verdict.Holds, Verdict.Violated)) "some are live thanks to CITING"
+                Expect.isTrue (isCommon (Verdict.Violated, Verdict.Violated)) "some cite too little"
+            }
+        ]
