@@ -1,7 +1,8 @@
-/// An abstraction of a temporal property's machine that forgets what nodes hold (docs/reductions.md, Liveness).
+/// An abstraction of a temporal property's machine that forgets what nodes hold (docs/reductions.md, The coarse machine).
 ///
-/// Firings read what is available and remember nothing, so an action is due only if promised statements enable it. Every fair run of the
-/// exact machine has a fair run here with the same variables. A property that holds here holds; a counterexample may be spurious.
+/// Firings read what is available and remember only what may be cited, so little but promised statements makes an action due. Every fair
+/// run of the exact machine has a fair run here with the same variables.
+/// A property that holds here holds; a counterexample may be spurious.
 module Mommie.Core.Semantics.CoarsePlan
 
 open Mommie.Core.Model.Tree
@@ -39,3 +40,8 @@ let make (exact: Plan) : Plan =
 /// Whether a KNOWN of the tracked type reads what is available when the node fires.
 let readsAvailable (plan: Plan) (node: NodePlan) (record: string) : bool =
     plan.Live |> Option.exists _.Coarse && not (node.Explicit.Contains record)
+
+/// Whether a firing remembers the statements of this type that its trigger uses.
+let remembers (plan: Plan) (record: string) : bool =
+    plan.Live
+    |> Option.forall (fun live -> not live.Coarse || live.Cite.Pairs |> List.exists (snd >> (=) record))

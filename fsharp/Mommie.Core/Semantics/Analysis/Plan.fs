@@ -132,7 +132,7 @@ type Liveness =
         Until: Set<string>
         Retire: RetirePlan.RetirePlan
         Cite: CitePlan.CitePlan
-        /// whether this is the abstraction of `CoarsePlan`, in which firings remember nothing that they use
+        /// whether this is the abstraction of `CoarsePlan`, in which nodes forget most of what they use
         Coarse: bool
         /// what the property's counterexamples may owe to a promise that is not counted, as sentences; empty: nothing
         Unheeded: string list

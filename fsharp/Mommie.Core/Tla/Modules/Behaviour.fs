@@ -49,13 +49,15 @@ type private Lasting =
         Steps: Live.Step list
         /// every step that somebody owes
         Owed: Live.Step list
-        /// the steps that hold off TIMELY timeouts while they are due
-        Work: Live.Step list
-        /// for transitions with a duration named after EVENTUALLY TIMELY: the name of the transition, and it where it is in time
-        Timely: (string * Definition) list
+        /// for transitions with a duration named after TIMELY or EVENTUALLY TIMELY: the name of the transition, and it where it is in time
+        Timely: (Transition * (string * Definition)) list
         /// for periodic transitions with a FAIR duration: whether an instance can fire without effect
         Idle: Definition list
     }
+
+let private isEventuallyTimely (e: Emission) (t: Transition) : bool =
+    t.Delay
+    |> Option.exists (fun d -> List.contains d.Duration e.Plan.Live.Value.Property.Timely)
 
 let private lasting (e: Emission) all (n: Plan.NodePlan) (start: Definition list) (actions: Definition list) : Lasting =
     match e.Plan.Live with
@@ -64,14 +66,11 @@ let private lasting (e: Emission) all (n: Plan.NodePlan) (start: Definition list
             Node = n
             Steps = []
             Owed = []
-            Work = []
             Timely = []
             Idle = []
         }
     | Some live ->
-        let ends = Live.ends e all n
-        let arrivals = Live.arrivals e all n
-        let steps = ends @ arrivals @ Live.calls e all n
+        let steps = Live.ends e all n @ Live.arrivals e all n @ Live.calls e all n
 
         let idle =
             n.Transitions
@@ -95,25 +94,16 @@ let private lasting (e: Emission) all (n: Plan.NodePlan) (start: Definition list
                 actions
                 idle
 
-        let starts = List.map (Live.init e n) start
-
-        let work =
-            List.zip n.Transitions fired
-            |> List.filter (fun (t, _) -> Timeouts.isWork e.Plan t.Transition)
-            |> List.map snd
-
         {
             Node = n
             Steps = steps
-            Owed = starts @ fired @ steps |> List.filter _.Owed.IsSome
-            Work = starts @ work @ arrivals
+            Owed = List.map (Live.init e n) start @ fired @ steps |> List.filter _.Owed.IsSome
             Timely =
                 List.zip n.Transitions actions
                 |> List.filter (fun (t, _) ->
-                    match t.Transition.Delay with
-                    | Some d -> List.contains d.Duration live.Property.Timely
-                    | None -> false)
-                |> List.map (fun (t, action) -> action.Name, Actions.timely e (Expiry.variablesOf e all t) n t)
+                    isEventuallyTimely e t.Transition || Timeouts.isTimely e.Plan t.Transition)
+                |> List.map (fun (t, action) ->
+                    t.Transition, (action.Name, Actions.timely e (Expiry.variablesOf e all t) n t))
             Idle = List.choose id idle
         }
 
@@ -149,7 +139,7 @@ let private nodeSection (n: NodeDefinitions) : Unit list =
         n.Helpers
         @ n.Start
         @ n.Actions
-        @ List.map snd n.Lasting.Timely
+        @ List.map (snd >> snd) n.Lasting.Timely
         @ n.Lasting.Idle
         @ (n.Lasting.Steps |> List.map _.Definition)
 
@@ -256,26 +246,33 @@ let private timelyStep
             }
         ]
 
-/// The actions of TIMELY transitions, restricted, by the names of the unrestricted ones.
-let private expiring (e: Emission) (nodes: NodeDefinitions list) : (string * Definition) list =
-    [
-        for n in nodes do
-            for t, action in List.zip n.Lasting.Node.Transitions n.Actions do
-                if Timeouts.isTimely e.Plan t.Transition then
-                    action.Name, Expiry.restrict e action
-    ]
-
 /// The sections of a module from Init to Spec.
 let specification (e: Emission) (variables: StateVariable list) : Unit list =
     let all = variables |> List.map _.Name
     let nodes = e.Plan.Nodes |> List.map (nodeDefinitions e all)
     let crash = crashAction e all
     let steps = stepsOf nodes
-    let timeouts = expiring e nodes
+
+    let timely (wanted: Transition -> bool) : (string * Definition) list =
+        nodes
+        |> List.collect _.Lasting.Timely
+        |> List.filter (fst >> wanted)
+        |> List.map snd
+
+    let timeouts =
+        timely (Timeouts.isTimely e.Plan)
+        |> List.map (fun (action, unprevented) -> action, Expiry.restrict e action unprevented.Name)
+
+    let expiry =
+        if timeouts.IsEmpty then
+            []
+        else
+            Expiry.busy e @ List.map snd timeouts
+
     let nextStep = define "Next" [] (next e (replacing timeouts steps))
     let owed = nodes |> List.collect _.Lasting.Owed
     let fair = owed |> List.choose (Live.fairness e)
-    let timelyNext = nodes |> List.collect _.Lasting.Timely |> timelyStep e steps
+    let timelyNext = timely (isEventuallyTimely e) |> timelyStep e steps
 
     let spec =
         [
@@ -287,23 +284,14 @@ let specification (e: Emission) (variables: StateVariable list) : Unit list =
                 yield Prefix("<>", Prefix("[]", Square(Name d.Name, Name "vars")))
         ]
 
-    // TIMELY needs what is owed before Next.
-    let owedUnits = owed |> List.choose _.Owed |> List.map Unit.Define
-
-    let expiry, owedLater =
-        if timeouts.IsEmpty then
-            [], owedUnits
-        else
-            let conditions = Expiry.conditions e (nodes |> List.collect _.Lasting.Work)
-            owedUnits @ List.map Unit.Define (conditions @ List.map snd timeouts), []
-
     [ Heading [ "The first state." ]; Unit.Define(initialState variables) ]
     @ List.collect nodeSection nodes
     @ section "Faults." crash
-    @ section "What is owed, and the timeouts that wait for it." expiry
+    @ section "TIMELY: timeouts wait until the system is idle." (List.map Unit.Define expiry)
     @ [ Heading [ "The system." ]; Unit.Define nextStep ]
     @ (timelyNext |> List.map Unit.Define)
     @ section
         "Fairness: what is owed does not stay owed for ever. What is owed of a step is a set that changes when the step is done."
-        (owedLater @ List.map Unit.Define fair)
+        (List.choose (fun (step: Live.Step) -> step.Owed) owed @ fair
+         |> List.map Unit.Define)
     @ [ Unit.Define(define "Spec" [] (And spec)) ]

@@ -1,4 +1,4 @@
-/// A MODEL's TIMELY line in TLA+: a timeout waits until no work is due, or counts as early.
+/// A MODEL's TIMELY line in TLA+: a timeout waits until the system is idle, or counts as early.
 module internal Mommie.Core.Tla.Expiry
 
 open Mommie.Core.Semantics
@@ -6,59 +6,66 @@ open Mommie.Core.Tla.Tree
 open Mommie.Core.Tla.Scope
 open Mommie.Core.Tla.Sources
 open Mommie.Core.Tla.Allocation
+open Mommie.Core.Tla.Effects
+open Mommie.Core.Tla.Triggers
 
 let private busyName (e: Emission) : string = named e "busy" "Busy"
-let private expiryName (e: Emission) : string = named e "expiry" "Expiry"
 
-/// The variables that a transition's action determines. `Expiry` determines `early` for a TIMELY one.
+/// The variables that a transition's action determines. `restrict` determines `early` for a TIMELY one.
 let variablesOf (e: Emission) (all: string list) (t: Plan.TransitionPlan) : string list =
     if Timeouts.allowsEarly e.Plan && Timeouts.isTimely e.Plan t.Transition then
         List.except [ stateName e "early" ] all
     else
         all
 
-let private isDue (e: Emission) (step: Live.Step) (owed: Definition) : Expr =
+/// `Busy`, after the definitions that it needs.
+let busy (e: Emission) : Definition list =
+    let work =
+        [
+            for node in e.Plan.Nodes do
+                for t in node.Transitions |> List.filter (_.Transition >> Timeouts.isWork e.Plan) do
+                    for instances in Option.toList (Live.work e node t) -> node, instances
+        ]
+
+    let atSome (node: Plan.NodePlan) (condition: Expr -> Expr) : Expr =
+        e.Names.StartDefinition()
+        let self = e.Names.Fresh "self"
+        Exists([ bound self (roleSet e node.Node.Role) ], condition (Name self))
+
+    let cases =
+        [
+            for node in e.Plan.Nodes |> List.filter _.Started do
+                atSome node (fun self -> conj (alive e node self false))
+            for node, instances in work do
+                atSome node (fun self -> Infix("#", Apply(instances.Name, [ self ]), Set []))
+        ]
+
+    List.map snd work
+    @ [
+        { define (busyName e) [] (disj cases) with
+            Comments = [ "Whether some node has work to do." ]
+        }
+    ]
+
+/// The step of a TIMELY transition, from the names of its action and of that action where nothing promised would have prevented it.
+let restrict (e: Emission) (action: string) (unprevented: string) : Definition =
     e.Names.StartDefinition()
     let self = e.Names.Fresh "self"
-    let due = Apply(owed.Name, [ Name self ])
-    Exists([ bound self (roleSet e step.Role) ], (if step.Once then due else Infix("#", due, Set [])))
+    let onTime = [ negate (Name(busyName e)); Apply(unprevented, [ Name self ]) ]
 
-/// `Busy` and `Expiry`. `work`: the steps that keep the system busy while they are due.
-let conditions (e: Emission) (work: Live.Step list) : Definition list =
-    let busy = Name(busyName e)
-
-    let expiry =
+    let step =
         if Timeouts.allowsEarly e.Plan then
             let early = Name(stateName e "early")
 
             let counted =
-                conj
-                    [
-                        Infix("<", early, Int e.Plan.Model.Timely.Value.Except)
-                        equal (Prime early) (Infix("+", early, Int 1L))
-                    ]
+                [
+                    Infix("<", early, Int e.Plan.Model.Timely.Value.Except)
+                    Apply(action, [ Name self ])
+                    equal (Prime early) (Infix("+", early, Int 1L))
+                ]
 
-            If(busy, counted, Prefix("UNCHANGED", early))
+            disj [ conj (onTime @ [ Prefix("UNCHANGED", early) ]); conj counted ]
         else
-            negate busy
+            conj onTime
 
-    let due = work |> List.choose (fun step -> step.Owed |> Option.map (isDue e step))
-
-    [
-        { define (busyName e) [] (disj due) with
-            Comments = [ "Whether some node has work to do." ]
-        }
-        { define (expiryName e) [] expiry with
-            Comments = [ "A TIMELY duration may end." ]
-        }
-    ]
-
-/// The action of a TIMELY transition, restricted by `Expiry`.
-let restrict (e: Emission) (action: Definition) : Definition =
-    e.Names.StartDefinition()
-    let self = e.Names.Fresh "self"
-
-    define
-        (named e ("expire " + action.Name) ("Expire_" + action.Name))
-        [ self ]
-        (conj [ Apply(action.Name, [ Name self ]); Name(expiryName e) ])
+    define (named e ("expire " + action) ("Expire_" + action)) [ self ] step

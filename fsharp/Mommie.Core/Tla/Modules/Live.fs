@@ -44,9 +44,16 @@ let private owedWhere (conditions: Expr list) owed nothing =
 let private owedName (e: Emission) (step: string) =
     e.Names.Global("owed " + step, "Owed_" + step)
 
-/// What a node owes of a transition: the instances enabled with what is sure in place of what is held. None where nobody has to fire it.
-/// `idle`: of a periodic transition, the predicate of the instances that are not owed because they can fire without effect.
-let owed (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) (idle: Definition option) : Definition option =
+/// The due instances of a transition, as a definition that `heading` names and describes. None where nobody has to fire it.
+/// `held`: what a node is taken to hold of a type with arrival steps.
+let private due
+    (e: Emission)
+    (node: Plan.NodePlan)
+    (plan: Plan.TransitionPlan)
+    (idle: Definition option)
+    (held: Expr -> string -> Expr)
+    (heading: string -> string * string)
+    : Definition option =
     let t = plan.Transition
     let role = node.Node.Role
     let live = e.Plan.Live.Value
@@ -67,7 +74,7 @@ let owed (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) (idle: 
         e.Names.StartDefinition()
         let selfName = e.Names.Fresh "self"
         let self = Name selfName
-        let place = place e node self (fun r -> at (stateName e (knownName role r)) self)
+        let place = place e node self (held self)
         let early, late = conditions e t
 
         let clauses, _ =
@@ -90,16 +97,33 @@ let owed (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) (idle: 
         let instances =
             setOfClauses (instance e t) (call @ clauses @ notFired e role self plan @ guards place t late @ hasEffect)
 
-        let name = e.Names.Global(Key.transition role t.Name, t.Name)
+        let name, comment = heading (e.Names.Global(Key.transition role t.Name, t.Name))
 
         Some(
             { define
-                  (owedName e name)
+                  name
                   [ selfName ]
                   (owedWhere (alive e node self true @ waits @ (early |> List.map (expr place))) instances (Set [])) with
-                Comments = [ $"The instances of {name} that self owes." ]
+                Comments = [ comment ]
             }
         )
+
+let private known (e: Emission) (node: Plan.NodePlan) (self: Expr) (record: string) : Expr =
+    at (stateName e (knownName node.Node.Role record)) self
+
+/// What a node owes of a transition: the instances enabled with what is sure in place of what is held. None where nobody has to fire it.
+/// `idle`: of a periodic transition, the predicate of the instances that are not owed because they can fire without effect.
+let owed (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) (idle: Definition option) : Definition option =
+    due e node plan idle (known e node) (fun name -> owedName e name, $"The instances of {name} that self owes.")
+
+/// What a node will owe of a transition once its promised statements have arrived.
+let work (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) : Definition option =
+    let arrived (self: Expr) (record: string) : Expr =
+        union (known e node self record) (Sure.sure e node.Node.Role record self)
+
+    due e node plan None arrived (fun name ->
+        e.Names.Global("work " + name, "Work_" + name),
+        $"The instances of {name} that self owes once what is promised has arrived.")
 
 /// Statements that arrive: a step for each record type whose statements do so in steps of their own.
 let arrivals (e: Emission) (all: string list) (node: Plan.NodePlan) : Step list =

@@ -157,12 +157,17 @@ type LiveMachine(started: Started) =
                && not (live.Cite.Remembered.Contains(instance.Plan.Node.Role, u.Record))
                && not (contains state[Place.mayCrash] u.Issuer))
 
-    let holding (instance: Instance) (state: State) (held: Value[]) =
+    /// What the node holds after using statements; of the types that it does not remember, no more than before.
+    let holding (remembers: string -> bool) (instance: Instance) (state: State) (held: Value[]) =
         let held = Array.copy held
 
         for u in ctx.Used do
             match List.tryFindIndex ((=) u.Record) instance.Plan.Tracked with
-            | Some k when not (isExplicit instance k) && not (forGood instance state u) ->
+            | Some k when
+                remembers u.Record
+                && not (isExplicit instance k)
+                && not (forGood instance state u)
+                ->
                 held[k] <- add held[k] (heldAs u)
             | _ -> ()
 
@@ -203,7 +208,8 @@ type LiveMachine(started: Started) =
             Key = key
         }
 
-    let transition index (instance: Instance) (state: State) (t: Trigger) (visit: MoveVisit) =
+    /// Visits the firings of a transition. `onTime`: only those that no promised statement would have prevented.
+    let transition (onTime: bool) index (instance: Instance) (state: State) (t: Trigger) (visit: MoveVisit) =
         let view = Plain state
         let timely = isDelay live.Property.Timely t
 
@@ -224,7 +230,7 @@ type LiveMachine(started: Started) =
                 instance,
                 view,
                 t,
-                (if live.Coarse then id else holding instance state),
+                holding (CoarsePlan.remembers plan) instance state,
                 fun remember ->
                     let does = duty Trace.StepKind.Transition index t.Index (firing.InstanceOf t)
 
@@ -234,14 +240,15 @@ type LiveMachine(started: Started) =
                         takeCall next
                         remember next
 
-                    firing.Run(
-                        instance,
-                        view,
-                        prepare,
-                        t.Body,
-                        isExplicit instance,
-                        fun next failure -> visit.Invoke(move, stateOf next, failure)
-                    )
+                    if not (onTime && isPrevented instance state t) then
+                        firing.Run(
+                            instance,
+                            view,
+                            prepare,
+                            t.Body,
+                            isExplicit instance,
+                            fun next failure -> visit.Invoke(move, stateOf next, failure)
+                        )
 
                     false
             )
@@ -261,7 +268,7 @@ type LiveMachine(started: Started) =
                 ValueOption.iter found.Add move.Does
 
         if isPeriodic t.Plan.Transition then
-            transition index instance state t (MoveVisit note)
+            transition false index instance state t (MoveVisit note)
 
         List.ofSeq found
 
@@ -333,7 +340,7 @@ type LiveMachine(started: Started) =
 
                     matcher ctx (fun () ->
                         let next = Array.copy state
-                        let held = holding instance state ctx.Held
+                        let held = holding (fun _ -> true) instance state ctx.Held
                         instance.Known |> Array.iteri (fun k place -> next[place] <- held[k])
                         next[instance.Promises] <- minus state[instance.Promises] (sortedSet [| p |])
 
@@ -401,86 +408,114 @@ type LiveMachine(started: Started) =
                     None
                 )
 
-    /// Visits what is due in the state; of the transitions, only those `among` some.
-    let duties (among: Transition -> bool) (state: State) (visit: Duty -> unit) : unit =
-        world.Instances
-        |> Array.iteri (fun index instance ->
-            let p = instance.Principal
+    /// Visits the instances of a transition that are due if the node holds `held`.
+    let dueInstances (index: int) (state: State) (held: Value[]) (t: Trigger) (visit: Duty -> unit) : unit =
+        let instance = world.Instances[index]
 
-            if not (isByzantine state p) && not (contains state[Place.crashed] p) then
-                if instance.Started >= 0 && not (isTrue state[instance.Started]) then
-                    visit (duty Trace.StepKind.Init index -1 nil)
+        let fair =
+            (t.Plan.Transition.Delay.IsNone || isDelay live.Property.Fair t)
+            && not (live.Retire.NeverDue.Contains(instance.Plan.Node.Role, t.Plan.Transition.Name))
+            && (t.Input < 0
+                || instance.Queues[t.Input] >= 0
+                   && state[instance.Queues[t.Input]].Items.Length > 0)
+
+        if fair then
+            let idle = idle index instance state t
+            let view = Plain state
+            let opens = firing.Begin(instance, view, t)
+            ctx.Held <- held
+
+            if t.Input >= 0 then
+                let call = state[instance.Queues[t.Input]].Items[0]
+                Array.iteri (fun i slot -> ctx.Frame[slot] <- call.Items[i]) t.Arguments
+
+            let note (_: View -> unit) : bool =
+                let due = duty Trace.StepKind.Transition index t.Index (firing.InstanceOf t)
+
+                if not (List.contains due idle) then
+                    visit due
+
+                false
+
+            if opens then
+                ctx.AsksDue <- true
+
+                try
+                    firing.Matches(instance, view, t, id, note)
+                finally
+                    ctx.AsksDue <- false
+
+    let isRunning (state: State) (instance: Instance) : bool =
+        not (
+            isByzantine state instance.Principal
+            || contains state[Place.crashed] instance.Principal
+        )
+
+    let awaitsInit (state: State) (instance: Instance) : bool =
+        instance.Started >= 0 && not (isTrue state[instance.Started])
+
+    /// Visits what is due at a node that has started.
+    let duties (index: int) (state: State) (visit: Duty -> unit) : unit =
+        let instance = world.Instances[index]
+        let sures = Array.init instance.Known.Length (sure instance state)
+
+        let held =
+            sures
+            |> Array.mapi (fun k sure ->
+                if isExplicit instance k then
+                    state[instance.Known[k]]
                 else
-                    let sures = Array.init instance.Known.Length (fun k -> sure instance state k)
+                    sure)
 
-                    for t in owed[instance.Plan.Node.Role] do
-                        let fair =
-                            among t.Plan.Transition
-                            && (t.Plan.Transition.Delay.IsNone || isDelay live.Property.Fair t)
-                            && not (live.Retire.NeverDue.Contains(instance.Plan.Node.Role, t.Plan.Transition.Name))
-                            && (t.Input < 0
-                                || instance.Queues[t.Input] >= 0
-                                   && state[instance.Queues[t.Input]].Items.Length > 0)
+        for t in owed[instance.Plan.Node.Role] do
+            dueInstances index state held t visit
 
-                        if fair then
-                            let idle = idle index instance state t
-                            let view = Plain state
-                            let opens = firing.Begin(instance, view, t)
+        for k in 0 .. instance.Known.Length - 1 do
+            if isExplicit instance k then
+                for h in (minus sures[k] (usable instance state k)).Items do
+                    visit (duty Trace.StepKind.Deliver index k h)
 
-                            ctx.Held <-
-                                ctx.Held
-                                |> Array.mapi (fun k h -> if isExplicit instance k then h else sures[k])
+        for i in callable index instance state do
+            visit (duty Trace.StepKind.Call index i nil)
 
-                            if t.Input >= 0 then
-                                let call = state[instance.Queues[t.Input]].Items[0]
-                                Array.iteri (fun i slot -> ctx.Frame[slot] <- call.Items[i]) t.Arguments
+    /// Whether a node would have work to do once its promised statements have arrived.
+    let hasWork (state: State) (index: int, instance: Instance) : bool =
+        let held =
+            instance.Known
+            |> Array.mapi (fun k place -> union state[place] (sure instance state k))
 
-                            if opens then
-                                ctx.AsksDue <- true
+        let isDue (t: Trigger) : bool =
+            let found = List<Duty>()
+            dueInstances index state held t found.Add
+            found.Count > 0
 
-                                firing.Matches(
-                                    instance,
-                                    view,
-                                    t,
-                                    id,
-                                    fun _ ->
-                                        let due = duty Trace.StepKind.Transition index t.Index (firing.InstanceOf t)
+        awaitsInit state instance
+        || owed[instance.Plan.Node.Role]
+           |> Array.exists (fun t -> Timeouts.isWork plan t.Plan.Transition && isDue t)
 
-                                        if not (List.contains due idle) then
-                                            visit due
-
-                                        false
-                                )
-
-                                ctx.AsksDue <- false
-
-                    for k in 0 .. instance.Known.Length - 1 do
-                        if isExplicit instance k then
-                            for h in (minus sures[k] (usable instance state k)).Items do
-                                visit (duty Trace.StepKind.Deliver index k h)
-
-                    for i in callable index instance state do
-                        visit (duty Trace.StepKind.Call index i nil))
-
-    /// Whether the system has work left, so that a TIMELY timeout would be early.
+    /// Whether a TIMELY timeout would be early.
     let isBusy (state: State) : bool =
-        let found = List<Duty>()
-        duties (Timeouts.isWork plan) state found.Add
-        found.Exists(fun d -> not d.Kind.IsCall)
+        Array.indexed world.Instances
+        |> Array.exists (fun (index, instance) -> isRunning state instance && hasWork state (index, instance))
 
-    /// Fires a transition while the system is busy, if the MODEL allows another early timeout.
-    let expireEarly (index: int) (instance: Instance) (state: State) (t: Trigger) (visit: MoveVisit) : unit =
+    /// Fires a TIMELY transition: on time unless the system is busy, and early while the MODEL allows that.
+    let expire (busy: bool) (index: int) (state: State) (t: Trigger) (visit: MoveVisit) : unit =
+        let instance = world.Instances[index]
+
+        let counted (move: Move) (next: State) (failure: Failure option) : unit =
+            if failure.IsNone then
+                next[world.EarlyAt] <- ofInt (state[world.EarlyAt].Number + 1L)
+
+            visit.Invoke(move, next, failure)
+
+        if not busy then
+            transition true index instance state t visit
+
         if
             world.EarlyAt >= 0
             && state[world.EarlyAt].Number < plan.Model.Timely.Value.Except
         then
-            let counted (move: Move) (next: State) (failure: Failure option) : unit =
-                if failure.IsNone then
-                    next[world.EarlyAt] <- ofInt (state[world.EarlyAt].Number + 1L)
-
-                visit.Invoke(move, next, failure)
-
-            transition index instance state t (MoveVisit counted)
+            transition false index instance state t (MoveVisit counted)
 
     member _.World = world
 
@@ -503,8 +538,8 @@ type LiveMachine(started: Started) =
         |> Array.iteri (fun index instance ->
             let p = instance.Principal
 
-            if not (isByzantine state p) && not (contains state[Place.crashed] p) then
-                if instance.Started >= 0 && not (isTrue state[instance.Started]) then
+            if isRunning state instance then
+                if awaitsInit state instance then
                     enter instance state
 
                     let move =
@@ -522,10 +557,10 @@ type LiveMachine(started: Started) =
                     )
                 else
                     for t in triggers[instance.Plan.Node.Role] do
-                        if busy && Timeouts.isTimely plan t.Plan.Transition then
-                            expireEarly index instance state t visit
+                        if Timeouts.isTimely plan t.Plan.Transition then
+                            expire busy index state t visit
                         else
-                            transition index instance state t visit
+                            transition false index instance state t visit
 
                     kept index instance state visit
                     deliveries index instance state visit
@@ -554,4 +589,10 @@ type LiveMachine(started: Started) =
                     ))
 
     /// What is owed in the state: each a fair run does, unless it comes to a state in which it is not owed. Raises `NoValue` where a condition has none.
-    member _.Owed(state: State, visit: Duty -> unit) = duties (fun _ -> true) state visit
+    member _.Owed(state: State, visit: Duty -> unit) =
+        for index, instance in Array.indexed world.Instances do
+            if isRunning state instance then
+                if awaitsInit state instance then
+                    visit (duty Trace.StepKind.Init index -1 nil)
+                else
+                    duties index state visit

@@ -172,7 +172,7 @@ let private matcher
 
                 let tracked =
                     List.contains p.Record node.Tracked
-                    && not (CoarsePlan.readsAvailable compiler.World.Plan node p.Record)
+                    && CoarsePlan.remembers compiler.World.Plan p.Record
 
                 let held =
                     match reading with
