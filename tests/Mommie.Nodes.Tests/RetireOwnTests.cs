@@ -18,6 +18,7 @@ public sealed class RetireOwnTests
           INPUT drop(Int key);
           INPUT dropOf(Client c);
           INPUT dropHeard();
+          INPUT askAndDrop();
           OUTPUT heard(Int n);
           TRANSITION Send ON ask(key, n) @@{ PUBLISH [ME, S, NOONE] Ask(key, n); @@}
           TRANSITION Tell ON note(n) @@{ PUBLISH [ME, C MINUS { ME }, NOONE] Note(n); PUBLISH [ME, C MINUS { ME }, NOONE] Ask(n, n); @@}
@@ -25,6 +26,7 @@ public sealed class RetireOwnTests
           TRANSITION Drop ON drop(k) @@{ RETIRE [ME, _, _] Ask a {{ WHERE 1 / a.n >= 0; key == k; }}; @@}
           TRANSITION DropOf ON dropOf(c) @@{ RETIRE [c, _, _] Ask a {{ WHERE 1 / a.n >= 0; }}; @@}
           TRANSITION DropHeard ON dropHeard() @@{ RETIRE [_, ME, _] Ask; RETIRE [_, ME, _] Note; @@}
+          TRANSITION Both ON askAndDrop() @@{ PUBLISH [ME, S, NOONE] Ask(0, 1); RETIRE [ME, _, _] Ask; @@}
         }
         NODE Server IN S { TRANSITION Serve WHEN [_, ME, NOONE] Ask a @@{ @@} }
         """,
@@ -43,6 +45,13 @@ public sealed class RetireOwnTests
         Assert.Equal([node.Published[1]], loaded.Call("dropOf(c1)").Retired);
         Assert.Empty(loaded.Core.HeldStatements);
         Assert.Empty(node.Outputs.Concat(loaded.Outputs));
+    }
+
+    [Fact]
+    public void A_body_retires_what_it_publishes_only_if_that_was_published_before()
+    {
+        Assert.Empty(node.Call("askAndDrop()").Retired);
+        Assert.Equal([node.Published[0]], node.Call("askAndDrop()").Retired);
     }
 
     [Fact]

@@ -189,6 +189,21 @@ let private ending: (string * Chain * string) list =
         },
         "holds"
         "a RETIRE with a quorum that is not reached", later "RETIRE [S >= 2, _, _] Ev {{ k == *; }};" cites, "violated"
+        "a RETIRE spares a carrier of the same body",
+        { chain with
+            Pass = cites + " RETIRE [ME, _, _] Note;"
+        },
+        "holds"
+        "but not one that was published before", later cites (cites + " RETIRE [ME, _, _] Note;"), "violated"
+        "a RETIRE spares the node's own new copy",
+        { chain with
+            Pass = "PUBLISH [ME, ME, D] Ev(1); RETIRE [_, _, _] Ev;"
+            Relay =
+                "TRANSITION Next WHERE step == 1 && KNOWN [ME, ME, _] Ev @@{ step <- 2; "
+                + cites
+                + " @@}"
+        },
+        "holds"
         "published again without CITING", later cites (note ""), "holds"
         "published again with another CITING", later cites (note "CITING [_, _, D] Ev(1)"), "violated"
         "EVERY cites what has arrived meanwhile",

@@ -20,7 +20,7 @@ let private citation (r: Random) : string =
             "[R >= 2, _, R] X {{ a == 0; }}"
             "[ALL { U, V }, _, R] X {{ a == *; }}"
             "FORALL j IN 0 .. n, i IN { U } : [i, _, R] X(j)"
-            "[_, _, R] X x {{ WHERE x.a > 0; }}"
+            "[_, _, R] X o {{ WHERE o.a > 0; }}"
             "[_, _, R] X, [_, _, R] Y"
             "[_, _, R] X {{ WHERE !KNOWN [W, ME, _] Y; }}"
         ]

@@ -365,21 +365,22 @@ let tests =
                 holds (text.Replace("TRANSITION Use WHEN [_, ME, NOONE] X", "TRANSITION Use"))
             }
 
-            test "what a body publishes it can retire" {
-                let body =
-                    "  VAR Int n <- 0;
-  TRANSITION Say WHERE n == 0 @@{ n <- 1; PUBLISH [ME, {ME}, NOONE] X(0); RETIRE [_, ME, NOONE] X; @@}
-  TRANSITION Use WHEN [_, ME, NOONE] X @@{ n <- 2; @@}"
+            test "a body retires what it publishes only if that was published before" {
+                let publish = "PUBLISH [ME, {ME}, NOONE] X(0);"
+                let retire = "RETIRE [_, ME, NOONE] X;"
 
-                let text = program "" "RECORD X { Int a; }" body "TRUE" "R = {u};"
-                violated text
+                let text (first: string) (second: string) : string =
+                    let body =
+                        $"  VAR Int n <- 0;
+  TRANSITION First WHERE n == 0 @@{{ n <- 1; {first} @@}}
+  TRANSITION Second WHERE n == 1 @@{{ n <- 2; {second} @@}}
+  TRANSITION Use WHEN [_, ME, NOONE] X WHERE n == 2 @@{{ n <- 3; @@}}"
 
-                holds (
-                    text.Replace(
-                        "PUBLISH [ME, {ME}, NOONE] X(0); RETIRE [_, ME, NOONE] X;",
-                        "RETIRE [_, ME, NOONE] X; PUBLISH [ME, {ME}, NOONE] X(0);"
-                    )
-                )
+                    program "" "RECORD X { Int a; }" body "TRUE" "R = {u};"
+
+                holds (text "" (publish + retire))
+                holds (text "" (retire + publish))
+                violated (text publish (publish + retire))
             }
 
             test "the same can be reached with timers, sequences and maps" {

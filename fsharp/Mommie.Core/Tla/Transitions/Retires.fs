@@ -97,7 +97,7 @@ let publish (record: string) (statement: Expr) (r: Run) : Run =
         else
             r
 
-/// The published statements that the RETIRE covers: the node's own, and those that it has received, or may have.
+/// The statements published before this body that the RETIRE covers: the node's own, and those that it has received, or may have.
 let private covered (p: Pattern) (r: Run) : Expr =
     let em, self, node = r.Scope.Emission, r.Scope.Self, nodeOf r
     let name = em.Names.Fresh "stm"
@@ -114,7 +114,7 @@ let private covered (p: Pattern) (r: Run) : Expr =
             mine
 
     Filter(
-        bound name (pool em r ("published " + p.Record)),
+        bound name (Name(stateName em ("published " + p.Record))),
         conj
             [
                 disj [ equal (Field(Name name, "by")) self; isReceived ]
@@ -158,7 +158,22 @@ let private matchesHeld (p: Pattern) (r: Run) (held: Expr) : Expr =
         else
             Selectors.isLie em held
 
-    Selectors.matches r.Scope p held (Field(held, "mine")) passes
+    conj
+        [
+            // What this body is the first to publish is spared.
+            if
+                r.Pool.ContainsKey("published " + p.Record)
+                && (nodeOf r).Explicit.Contains p.Record
+            then
+                let earlier = Name(stateName em ("published " + p.Record))
+
+                disj
+                    [
+                        negate (equal (Field(held, "by")) r.Scope.Self)
+                        isIn held (Apply(em.Demand("taken", "AsHeldBy"), [ r.Scope.Self; earlier ]))
+                    ]
+            Selectors.matches r.Scope p held (Field(held, "mine")) passes
+        ]
 
 /// Removes the matches from what the node holds.
 let private drop (p: Pattern) (r: Run) : Run =

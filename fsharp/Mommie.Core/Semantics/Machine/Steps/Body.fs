@@ -242,7 +242,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
             | true, place -> ValueSome place
             | _ -> ValueNone
 
-        // A later RETIRE of the same body must find the node's own copy.
+        // A later RETIRE of the same body must find the node's own copy, if it was published before.
         let holdsAtOnce =
             scope.Node.Value.Releases p.RecordType
             && scope.Node.Value.Explicit.Contains p.RecordType
@@ -299,7 +299,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
         let matching source =
             Matching.compile compiler scope source Use.None 1000 [] everyLie p
 
-        // It covers every available statement, held or not, since it might have arrived. What is published later is not retired.
+        // It covers every available statement, held or not, since it might have arrived. What this body publishes is not yet available.
         let available = matching (retirable scope.Node.Value.Node p)
 
         // Nodes that run had what they held.
@@ -312,6 +312,8 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
         fun ctx ->
             let before = ctx.Used.Count
             let found = List<Value>()
+            let now = ctx.State
+            ctx.State <- View.WithEarlierPool(world, now, ctx.Before)
 
             (if ctx.Running then running else available) ctx (fun () ->
                 for u in Seq.skip before ctx.Used do
@@ -322,6 +324,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
                 false)
             |> ignore
 
+            ctx.State <- now
             let place = ctx.Instance.Retired
             ctx.State[place] <- union ctx.State[place] (set found)
     | Retire p ->

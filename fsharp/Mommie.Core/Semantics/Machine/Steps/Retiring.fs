@@ -61,11 +61,11 @@ let private endPromises (ctx: Context) (record: string) (statements: Value[]) : 
 
         ctx.State[place] <- ctx.State[place] |> filter (isEnded >> not)
 
-/// Notes the published statements that a RETIRE covers, and ends the promises of the node's own.
+/// Notes the statements published before this body that a RETIRE covers, and ends the promises of the node's own.
 let private note (ctx: Context) (record: string) (isCovered: Value -> bool) : unit =
     match ctx.World.RetiredAt.TryGetValue record with
     | true, place ->
-        let retired = ctx.State[ctx.World.PublishedAt[record]] |> filter isCovered
+        let retired = ctx.Before[ctx.World.PublishedAt[record]] |> filter isCovered
         ctx.State[place] <- union ctx.State[place] (set (Array.map (entry ctx.Me) retired.Items))
         endPromises ctx record retired.Items
 
@@ -75,10 +75,18 @@ let private note (ctx: Context) (record: string) (isCovered: Value -> bool) : un
             && contains retired carrier)
     | _ -> ()
 
+/// Whether the running body is the first to publish this held statement. No RETIRE of that body covers it.
+let private isNew (ctx: Context) (record: string) (held: Value) : bool =
+    Value.Same(Pool.issuer held, ctx.Me)
+    && ctx.Before[ctx.World.PublishedAt[record]].Items
+       |> Array.forall (fun s -> not (Value.Same(Pool.asHeld ctx.Me s, held)))
+
 /// Drops or shelves the held matches of a RETIRE, and ends the citations that may have brought them.
 let private release (ctx: Context) (record: string) (known: int) (matches: Value -> bool) : unit =
     let node = ctx.Instance.Plan
-    let gone = ctx.State[known] |> filter matches
+
+    let gone =
+        ctx.State[known] |> filter (fun h -> not (isNew ctx record h) && matches h)
 
     // The issuer of a cited lie may have made the receiver a verifier too.
     let hasArrived (cited: Value) : bool =

@@ -92,6 +92,33 @@ type View() =
     /// Whether the principal is Byzantine.
     member this.IsByzantine(p: Value) = contains this[Place.byz] p
 
+/// The state in the course of a body, but with the statements that were published when the body began.
+[<Sealed>]
+type WithEarlierPool(world: World, now: View, before: View) =
+    inherit View()
+
+    override _.Item
+        with get place =
+            (if world.PublishedAt.ContainsValue place then
+                 before
+             else
+                 now)[place]
+        and set place v = now[place] <- v
+
+    override _.Visible(place, principal, sought) =
+        before.Visible(place, principal, sought)
+
+    override _.Records(place, sought) = before.Records(place, sought)
+    override _.Has(place, statement) = before.Has(place, statement)
+    override _.Publish(place, statement) = now.Publish(place, statement)
+    override _.Answer(call) = now.Answer call
+    override _.Answered(call, answer) = now.Answered(call, answer)
+
+    override _.Copy() =
+        WithEarlierPool(world, now.Copy(), before)
+
+    override _.Same(other) = now.Same other
+
 /// A state as it is.
 [<Sealed>]
 type Plain(values: State) =
