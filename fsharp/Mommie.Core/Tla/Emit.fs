@@ -67,6 +67,7 @@ let private shape (plan: Plan.Plan) =
     plan.LeftOut,
     plan.Crashes,
     (plan.Model.Timely |> Option.filter (fun _ -> plan.Live.IsSome)),
+    (plan.Live |> Option.map _.Retire),
     plan.Externs,
     plan.PureChoices,
     kinds,

@@ -1,6 +1,7 @@
 /// Temporal properties of programs that cite: known verdicts, and random programs under three oracles.
 module Mommie.Checking.Tests.CiteLiveness
 
+open System.IO
 open Expecto
 open Mommie.Core.Semantics
 open Mommie.Checking
@@ -26,7 +27,11 @@ let private compareOne (seed: int) : Verdict * Verdict =
         let coarse = (Liveness.Stages.coarsely defaults (planOf text)).Verdict
         Expect.isTrue (coarse.IsUndecided || coarse = verdict) $"seed {seed}, the coarse machine:\n{text}"
 
-    Expect.isFalse (verdict.IsViolated && ofBare.IsHolds) $"seed {seed}, CITING ends no guarantee:\n{text}"
+    // Without citations, the liveness machine relies on the reduced one to refuse a RETIRE.
+    if verdict.IsViolated && ofBare.IsHolds then
+        let bare = check (CiteGenerator.uncited text)
+        Expect.isFalse bare.Verdict.IsHolds $"seed {seed}, CITING ends no guarantee:\n{text}"
+
     verdict, ofBare
 
 [<Tests>]
@@ -49,6 +54,14 @@ let tests: Test =
             test "a citation that is not modelled leaves a counterexample undecided" {
                 let text = CiteCases.withCitation "CITING [q S >= 1, _, D] Ev {{ k == COUNT(q); }}"
                 Expect.stringContains (word (check text)) "its CITING uses its own issuer set" "why"
+            }
+
+            test "nothing in the examples is approximated" {
+                let specs = Path.Combine(TlaEmission.root, "specs")
+
+                for file in [ "Pbft/Pbft"; "Services/PbftService"; "Services/RaftService" ] do
+                    let text = File.ReadAllText(Path.Combine(specs, file + ".mommie"))
+                    Expect.isEmpty (planOf text).Live.Value.Unheeded file
             }
 
             test "a citation of what is promised anyway adds no state" {

@@ -56,6 +56,15 @@ MODEL m { C = {l1, l2, l3, "
     + clients
     + "}; S = {s1}; FAULTY = {l1, l2, l3}; }\n"
 
+/// The client and the server as subsets of one role.
+let private siblings (clients: string) : string =
+    premature
+        .Replace(
+            "ROLE Client C;\nROLE Server S;",
+            "ROLE Peer A; ROLE Client C SUBSET OF A;\nROLE Server S SUBSET OF A;"
+        )
+        .Replace("C = {c1};", "A = {c1, s1}; C = {" + clients + "};")
+
 /// Programs with a temporal property, each with its name and verdict.
 let cases: (string * string * string) list =
     [
@@ -71,6 +80,7 @@ let cases: (string * string * string) list =
         asking ask (next "RETIRE [ME, _, _] Ask {{ WHERE KNOWN [_, ME, NOONE] Answer; }};"),
         "holds"
         "RETIRE that calls an EXTERN", calling "PURE" "RETIRE [ME, _, _] Ask {{ WHERE stale(); }};", "violated"
+        "RETIRE in one of two disjoint subroles", siblings "c1", "violated"
         "RETIRE in a loop",
         asking ask (next "FOREACH (i IN 0 .. 1) { RETIRE [ME, _, _] Ask {{ k == i; }}; }"),
         "violated"
@@ -266,6 +276,7 @@ let tests: Test =
                 let text = calling "READS" "RETIRE [ME, _, _] Ask {{ WHERE stale(); }};"
                 let verdict = decide 1_000L Plan.allReductions text
                 Expect.stringContains $"%A{verdict}" "a RETIRE of it calls an EXTERN READS" "why"
+                Expect.stringContains (word (check (siblings "c1, s1"))) "two NODEs of one principal" "why"
             }
 
             test "a RETIRE that uses its own issuer set is an evaluation error" {

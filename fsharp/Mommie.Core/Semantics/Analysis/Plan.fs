@@ -620,7 +620,7 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (progra
             let isChosen (name: string) : bool =
                 answers[name].IsChoice || answers[name].IsInterpreted
 
-            let retire = RetirePlan.make program isChosen
+            let retire = RetirePlan.make program model isChosen
             retire, CitePlan.make program retire isChosen (not (reductions.Contains Deliver))
         else
             RetirePlan.none, CitePlan.none

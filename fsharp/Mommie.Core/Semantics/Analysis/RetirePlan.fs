@@ -102,12 +102,15 @@ let private forwards (record: string) (node: Node) : Pattern list =
 let patternsOf (record: string) (node: Node) : Pattern list =
     (readsOf record node |> List.map _.Pattern) @ forwards record node
 
-/// The other NODEs that may run at the node's principal.
-let private colocated (program: Program) (node: Node) : Node list =
-    let root = Growth.Retirement.rootRole program
+/// The other NODEs that the MODEL runs at some principal of this one.
+let private colocated (program: Program) (model: Model) (node: Node) : Node list =
+    let principals (n: Node) : Set<string> =
+        model.Principals |> List.filter (fst >> (=) n.Role) |> List.collect snd |> set
 
     program.Nodes
-    |> List.filter (fun n -> n.Role <> node.Role && root n.Role = root node.Role)
+    |> List.filter (fun n ->
+        n.Role <> node.Role
+        && not (Set.intersect (principals n) (principals node)).IsEmpty)
 
 let private isCited (program: Program) (record: string) : bool =
     not ((Walk.retired program.Nodes).Contains record)
@@ -134,9 +137,9 @@ let private mayMiss (program: Program) (node: Node) (record: string) : bool =
         && (looks |> List.exists _.IsTrigger || not (forwards record node).IsEmpty)
 
 /// Whether the node's RETIREs of the type can change what is due anywhere.
-let private matters (program: Program) (node: Node, record: string) : bool =
+let private matters (program: Program) (model: Model) (node: Node, record: string) : bool =
     mayMiss program node record
-    || node :: colocated program node
+    || node :: colocated program model node
        |> List.exists (Walk.nodeStatements >> publishes record)
 
 /// Whether evaluating the expression chooses the result of an EXTERN READS.
@@ -169,11 +172,16 @@ let selectorObstacle (isChosen: string -> bool) (node: Node) (exprs: Expr list) 
         None
 
 /// Why the node's RETIREs of the type are not modelled, if they are not.
-let private obstacle (program: Program) (isChosen: string -> bool) (node: Node, record: string) : string option =
+let private obstacle
+    (program: Program)
+    (model: Model)
+    (isChosen: string -> bool)
+    (node: Node, record: string)
+    : string option =
     let usesType (n: Node) : bool =
         publishes record (Walk.nodeStatements n) || not (patternsOf record n).IsEmpty
 
-    if List.exists usesType (colocated program node) then
+    if List.exists usesType (colocated program model node) then
         Some "two NODEs of one principal use it"
     else
         retiresOf node
@@ -211,18 +219,18 @@ let private isPublishedPeriodically (program: Program) (record: string) : bool =
     |> List.exists (fun t -> isPeriodic t && publishes record (Walk.statements t.Body))
 
 /// Classifies the RETIREs of a program. `isChosen`: the EXTERN's results are chosen.
-let make (program: Program) (isChosen: string -> bool) : RetirePlan =
+let make (program: Program) (model: Model) (isChosen: string -> bool) : RetirePlan =
     let relevant =
         [
             for node in program.Nodes do
                 for record in retiresOf node |> List.map _.Record |> List.distinct do
                     node, record
         ]
-        |> List.filter (matters program)
+        |> List.filter (matters program model)
 
     let obstacles =
         relevant
-        |> List.choose (fun site -> obstacle program isChosen site |> Option.map (fun why -> snd site, why))
+        |> List.choose (fun site -> obstacle program model isChosen site |> Option.map (fun why -> snd site, why))
         |> List.distinctBy fst
 
     let unpromised = obstacles |> List.map fst |> Set.ofList
