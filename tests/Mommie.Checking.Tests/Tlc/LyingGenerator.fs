@@ -22,6 +22,11 @@ let private atom (r: Random) (lo: string) : string =
             $"(FORALL p IN w.s : p >= {lo} && p != w.k)"
             "(FORALL p IN w.s : KNOWN [R >= 2, _, ME] Proof {{ k == p; }})"
             "(FORALL p IN w.s : COUNT(w.s) > p)"
+            "!(FORALL p IN w.s : p == 0)"
+            "((FORALL p IN w.s : p < w.v) || w.x.b)"
+            "((FORALL p IN w.s : p == w.k) => w.v == 0)"
+            "(IF (FORALL p IN w.s : p == 1) THEN w.k == 1 ELSE (FORALL p IN w.s : p <= w.v))"
+            "(w.k == 0 || (FORALL p IN w.s : p != 1))"
             "(w.k == 0 || KNOWN [R >= 2, _, ME] Proof(w.k, w.s))"
             "KNOWN [R >= 2, _, ME] Proof(w.v, w.s)"
             "(w.k == 1 => w.x.b)"
@@ -36,8 +41,10 @@ let private conjunction (r: Random) (lo: string) : string =
 
 /// The WHERE clause of a pattern, if any.
 let private where (r: Random) : string =
-    match r.Next 12 with
+    match r.Next 14 with
     | 0 -> ""
+    | 12 -> "WHERE (FORALL p IN w.s : 2 / p >= 1) && " + atom r "n" + ";"
+    | 13 -> "WHERE fits(w, ISSUER);"
     | 1 -> "WHERE " + atom r "n" + " && 2 / w.k >= 1;"
     | 2 -> "WHERE (ISSUER != ME || w.v == 1) && " + atom r "n" + ";"
     | 3
@@ -83,6 +90,7 @@ let private lies (r: Random) : string =
                 "l.x.b && COUNT(l.s) <= 1"
                 "l.x.o != NIL && l.k == 1"
                 "l.v != l.k"
+                "!(0 IN l.s)"
                 "l.k IN l.s && l.x.b"
                 "l.x.o != NIL && VALUE(l.x.o) == 1"
                 "l.v > 1"
@@ -119,6 +127,7 @@ let generate (seed: int) : string =
             "  VAR Bool done <- FALSE;"
             "  VAR SET<Int> seen <- {};"
             $"""  FUNCTION Bool valid(Report w, Int lo) = {conjunction r "lo"};"""
+            "  FUNCTION Bool fits(Report w, PRINCIPAL by) = IF by == ME THEN w.k == 0 ELSE by IN R && w.v == w.k;"
             "  TRANSITION Tell WHERE n == 0 @@{"
             "    n <- 1;"
             $"    PUBLISH [ME, R, R] Report({r.Next 3}, {r.Next 2}, {extra}, {said});"

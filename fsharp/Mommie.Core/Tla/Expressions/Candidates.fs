@@ -35,6 +35,8 @@ type private Slot =
         Universe: Expr
         /// the operator for its LIES conditions
         Admits: string option
+        /// whether those admit every subset of a set that they admit
+        IsDownwardClosed: bool
     }
 
 /// A record of at most this many scalars is cheap to list, which reads better.
@@ -117,7 +119,15 @@ let rec private satisfying (slot: Slot) (any: Lazy<Expr>) (c: Condition) : Expr 
     | Shape.Either(a, b), _ when not (reads a) -> If(a.Whole, any.Value, satisfying slot any b)
     | Shape.Both(a, b), _ when not (reads a) -> If(a.Whole, satisfying slot any b, Set [])
     | Shape.Members(set, element, body), Prefix("SUBSET", elements) when set = slot.Name ->
-        admitted slot (Prefix("SUBSET", Filter(bound element elements, body))) []
+        // The body may be undefined for an element of no admitted set.
+        let occurs =
+            [
+                for operator in Option.toList slot.Admits do
+                    if c.MayFail && slot.IsDownwardClosed then
+                        Apply(operator, [ Set [ Name element ] ])
+            ]
+
+        admitted slot (Prefix("SUBSET", Filter(bound element elements, conj (occurs @ [ body ])))) []
     | Shape.Leaf relaxed, _ ->
         match relaxed slot.Name with
         | Some weaker -> If(weaker, filtered, Set [])
@@ -229,6 +239,9 @@ let private built
                     LieRestrictions.onField i restrictions
                     |> List.tryHead
                     |> Option.map (fun _ -> LieRestrictions.mayLieIn e p.Record f.Name)
+                IsDownwardClosed =
+                    LieRestrictions.onField i restrictions
+                    |> List.forall LieRestrictions.isDownwardClosed
             })
 
     let record = makeRecord e.Program p.Record [ for slot in slots -> Name slot.Name ]

@@ -1,6 +1,7 @@
 /// LIES conditions split by field, so that a field can be filtered before the record is complete.
 module internal Mommie.Core.Tla.LieRestrictions
 
+open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Tla.Names
@@ -39,6 +40,29 @@ let conjuncts (program: Program) (models: Model list) (record: string) : Conjunc
 /// The separable conjuncts on one field.
 let onField (index: int) (all: Conjunct list) : Conjunct list =
     all |> List.filter (fun c -> c.IsSeparable && c.Reads = [ index ])
+
+/// Whether a conjunct on a set field, by its form, holds for every subset of a set for which it holds.
+let isDownwardClosed (c: Conjunct) : bool =
+    let isField (e: Expr) : bool =
+        match e.Node with
+        | Field({ Node = Local name }, _, _) -> name = c.Binder
+        | _ -> false
+
+    let isOther (e: Expr) : bool = Walk.fieldsRead c.Binder e = 0L
+
+    match c.Condition.Node with
+    | Binary((BinaryOp.Less | BinaryOp.LessEqual),
+             {
+                 Node = BuiltinCall(Builtin.Count, [ set ])
+             },
+             other)
+    | Binary(BinaryOp.SubsetEq, set, other)
+    | Unary(UnaryOp.Not,
+            {
+                Node = Binary(BinaryOp.In, other, set)
+            })
+    | Quantified(Quantifier.Forall, [ { Source = set } ], other) -> isField set && isOther other
+    | _ -> false
 
 let private key (record: string) (name: string) : string = $"may {record} {name}"
 

@@ -282,6 +282,7 @@ let search
 
             for slot, code in home.Arguments do
                 ctx.Frame <- calling
+                ctx.Issuer <- issuer
                 made[slot] <- code ctx
 
         frames[home.Index]
@@ -304,24 +305,25 @@ let search
         System.Numerics.BitOperations.TrailingZeroCount mask
 
     // 1 true, 0 false, -1 not yet: then `need` is a field to be tried, from `members` where that is a set of these.
-    let rec eval (c: Condition) : int =
+    // `isRequired`: no record passes if the condition is false. Only then may sets that falsify a FORALL be skipped.
+    let rec eval (isRequired: bool) (c: Condition) : int =
         match c with
         | And(a, b) ->
-            match eval a with
-            | 1 -> eval b
+            match eval isRequired a with
+            | 1 -> eval isRequired b
             | r -> r
         | Or(a, b) ->
-            match eval a with
-            | 0 -> eval b
+            match eval false a with
+            | 0 -> eval isRequired b
             | r -> r
         | Not a ->
-            match eval a with
+            match eval false a with
             | -1 -> -1
             | r -> 1 - r
         | If(c, a, b) ->
-            match eval c with
-            | 1 -> eval a
-            | 0 -> eval b
+            match eval false c with
+            | 1 -> eval isRequired a
+            | 0 -> eval isRequired b
             | r -> r
         | Leaf l ->
             let missing = l.Reads &&& every &&& ~~~there
@@ -336,48 +338,46 @@ let search
                     members <- None
                     -1
         | Members m ->
-            if (there >>> m.Field) &&& 1L = 1L then
+            let missing = m.Reads &&& every &&& ~~~there
+
+            if missing <> 0L then
+                need <- lowest missing
+                members <- None
+                -1
+            elif (there >>> m.Field) &&& 1L = 1L then
                 if run m.Home m.Whole then 1 else 0
             else
-                let missing = m.Reads &&& every &&& ~~~there
-
-                if missing <> 0L then
-                    need <- lowest missing
-                    members <- None
-                else
-                    need <- m.Field
-                    members <- Some m
-
+                need <- m.Field
+                members <- if isRequired then Some m else None
                 -1
 
-    // The values to try for a field.
-    let values i (from: Members option) : Value[] =
-        match from with
-        | None -> liar.Field(state, name, i)
-        | Some m ->
-            let slot = m.Slot
+    // The sets of these elements that LIES allows for a field.
+    let setsOf (i: int) (elements: Value[]) : Value[] =
+        let most =
+            restriction
+            |> Option.bind (fun r -> Map.tryFind i r.Most)
+            |> Option.defaultValue elements.Length
 
-            let kept =
-                liar.Elements(state, name, i)
-                |> Array.filter (fun x ->
-                    (frame m.Home)[slot] <- x
-                    run m.Home m.Condition)
+        let sets =
+            match restriction |> Option.bind (fun r -> Map.tryFind i r.Fixed) with
+            | Some v ->
+                if subset v (sortedSet elements) && liar.IsField(state, name, i, v) then
+                    [| v |]
+                else
+                    [||]
+            | None -> Universe.subsets ("what liars can say about " + name) elements most
 
-            let most =
-                restriction
-                |> Option.bind (fun r -> Map.tryFind i r.Most)
-                |> Option.defaultValue kept.Length
+        sets |> Array.filter (admitsAlone i)
 
-            let sets =
-                match restriction |> Option.bind (fun r -> Map.tryFind i r.Fixed) with
-                | Some v ->
-                    if subset v (sortedSet kept) && liar.IsField(state, name, i, v) then
-                        [| v |]
-                    else
-                        [||]
-                | None -> Universe.subsets ("what liars can say about " + name) kept most
-
-            sets |> Array.filter (admitsAlone i)
+    // Whether the element satisfies the body of the FORALL; None if that is undefined.
+    let satisfies (m: Members) (element: Value) : bool option =
+        try
+            (frame m.Home)[m.Slot] <- element
+            Some(run m.Home m.Condition)
+        with NoValue _ ->
+            ctx.Frame <- own
+            ctx.Issuer <- outerIssuer
+            None
 
     let tryEach i (values: Value[]) (action: unit -> bool) : bool =
         let mutable stop = false
@@ -392,47 +392,54 @@ let search
         clear i
         stop
 
+    // Tries the sets that a required FORALL does not reject. If its body is undefined for an element, only a whole set can show whether LIES
+    // allows the error: singletons come first, since they nearly always do, and all sets may be too many to list.
+    let trySets (m: Members) (action: unit -> bool) : bool =
+        let i = m.Field
+
+        let outcomes =
+            liar.Elements(state, name, i) |> Array.map (fun x -> x, satisfies m x)
+
+        let having (outcome: bool option) : Value[] =
+            outcomes |> Array.filter (fun (_, o) -> o = outcome) |> Array.map fst
+
+        match having None with
+        | [||] -> tryEach i (setsOf i (having (Some true))) action
+        | undefined ->
+            tryEach
+                i
+                (undefined
+                 |> Array.map (fun x -> sortedSet [| x |])
+                 |> Array.filter (admitsAlone i))
+                action
+            || tryEach i (liar.Field(state, name, i)) action
+
     let admitted () =
         match restriction with
         | Some r -> r.Admits(partly ())
         | None -> true
 
+    // Calls `found` with one lie that has the fields that are set, and says whether there is one. A field is listed only if its simplest value fails.
+    let rec complete (found: Value -> unit) : bool =
+        match every &&& ~~~there with
+        | 0L ->
+            let isLie = admitted ()
+
+            if isLie then
+                found (partly ())
+
+            isLie
+        | missing ->
+            let i = lowest missing
+            let rest () = complete found
+
+            tryEach i (Option.toArray (liar.SomeField(state, name, i))) rest
+            || tryEach i (liar.Field(state, name, i)) rest
+
     // Some value for each field that is left: `next` is called once, if the record can be a lie at all.
     let finish () : bool =
-        if there = every then
-            admitted () && next (partly ())
-        else
-            let open' = [ 0 .. fields - 1 ] |> List.filter (fun i -> (there >>> i) &&& 1L = 0L)
-            let mutable stop = false
-
-            let rec any left : bool =
-                match left with
-                | [] ->
-                    admitted ()
-                    && (stop <- next (partly ())
-                        true)
-                | i :: rest -> tryEach i (liar.Field(state, name, i)) (fun () -> any rest)
-
-            let plain = open' |> List.map (fun i -> i, liar.SomeField(state, name, i))
-
-            if plain |> List.forall (fun (_, v) -> v.IsSome) then
-                for i, v in plain do
-                    set i v.Value
-
-                let ok = admitted ()
-
-                if ok then
-                    stop <- next (partly ())
-
-                for i in open' do
-                    clear i
-
-                if not ok then
-                    any open' |> ignore
-            else
-                any open' |> ignore
-
-            stop
+        let stop = ref false
+        complete (fun lie -> stop.Value <- next lie) && stop.Value
 
     let rec fill () : bool =
         match shown &&& every &&& ~~~there with
@@ -441,19 +448,14 @@ let search
             let i = lowest missing
             tryEach i (liar.Field(state, name, i)) fill
 
-    let rec isCompletable () : bool =
-        match every &&& ~~~there with
-        | 0L -> admitted ()
-        | missing -> tryEach (lowest missing) (liar.Field(state, name, lowest missing)) isCompletable
-
     // An undefined condition is an error only if LIES admits some record with the fields that are set.
     let decide (condition: Condition) : int =
         try
-            eval condition
+            eval true condition
         with NoValue _ when restriction.IsSome ->
             ctx.Frame <- own
             ctx.Issuer <- outerIssuer
-            if isCompletable () then reraise () else 0
+            if complete ignore then reraise () else 0
 
     let rec go k : bool =
         if k = conditions.All.Length then
@@ -463,8 +465,9 @@ let search
             | 1 -> go (k + 1)
             | 0 -> false
             | _ ->
-                let i = need
-                tryEach i (values i members) (fun () -> go k)
+                match members with
+                | Some m -> trySets m (fun () -> go k)
+                | None -> tryEach need (liar.Field(state, name, need)) (fun () -> go k)
 
     let mutable possible = true
 

@@ -42,6 +42,9 @@ let everyLie = { Guard = []; Unread = Set.empty }
 /// The hidden name under which a trigger pattern's univalent record is kept for deferred filters.
 let hidden (index: int) = "pattern " + string index
 
+/// The `Index` of a RETIRE's pattern: what it matches is noted as a trigger's uses are.
+let retireIndex: int = 1000
+
 /// A pattern that is to be compiled.
 type internal Request =
     {
@@ -56,6 +59,9 @@ type internal Request =
         Later: Order.Deferred list
         Demand: Demand
     }
+
+    /// Whether it is a pattern of a trigger or an UNTIL.
+    member this.IsTrigger: bool = this.Index >= 0 && this.Index <> retireIndex
 
     /// Whether the equality on the field waits for a name that is bound later.
     member this.IsLater(field: int) =

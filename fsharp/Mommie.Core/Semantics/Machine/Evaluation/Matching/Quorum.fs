@@ -43,6 +43,24 @@ type private Asked =
         Wanted: Wanted
     }
 
+/// Whether the pattern would read all that is available, lies included, but for the reductions that are off.
+let private isUnreduced (request: Request) : bool =
+    let reductions = request.Compiler.World.Plan.Reductions
+
+    let isReadPositively (node: Node) : bool =
+        let ofInit, ofTransitions = Polarity.ofNode node
+
+        ofInit @ List.collect snd ofTransitions
+        |> List.forall (fun look -> look.Pattern.Record <> request.Pattern.Record || look.Sense.IsPositive)
+
+    match request.Source with
+    | Source.Available
+    | Source.Retirable -> not (reductions.Contains Plan.Reduction.Lies)
+    | Source.Held ->
+        not (reductions.Contains Plan.Reduction.Deliver)
+        && isReadPositively request.Scope.Node.Value.Node
+    | Source.Published -> false
+
 /// Compiles it. `isExact`: the set that is bound has exactly as many members as asked for.
 let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : Matcher =
     let p = request.Pattern
@@ -50,6 +68,7 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
     let conditions = Conditions request
     let statements = Statements(request, conditions)
     let lies = Lies(request, conditions)
+    let isUnreduced = isUnreduced request
     let auditorsPerCandidate = conditions.AuditorsPerCandidate
 
     let slotsPerCandidate =
@@ -113,14 +132,19 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
                     conditions.Auditors ctx
         }
 
-    /// All candidates that pass.
-    let collect (ctx: Context) (asked: Asked) =
-        let groups =
-            Groups(fun record ->
-                if agreesOnAll then
-                    record
-                else
-                    part p.Record mask record.Items)
+    let keyOf (record: Value) : Value =
+        if agreesOnAll then
+            record
+        else
+            part p.Record mask record.Items
+
+    let byzantine (ctx: Context) (asked: Asked) : Value[] =
+        ctx.State[Place.byz].Items
+        |> Array.filter (fun l -> isAbsent asked.Issuers || contains asked.Issuers l)
+
+    /// All candidates that pass: the statements, and the lies that the liars can make up.
+    let collect (ctx: Context) (asked: Asked) (statements: Statements) (liars: Value[]) =
+        let groups = Groups keyOf
 
         let take c =
             if conditions.Passes(ctx, asked.Wanted, c) then
@@ -128,10 +152,16 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
 
             false
 
-        statements.Each(ctx, asked.Issuers, asked.Auditors, asked.Wanted.Sought, take)
-        |> ignore
+        let each (next: Candidate -> bool) : unit =
+            statements.Each(ctx, asked.Issuers, asked.Auditors, asked.Wanted.Sought, next)
+            |> ignore
 
-        let liars = lies.Liars(ctx, asked.Issuers)
+        // A lie that would not be built (see below) is not examined as a statement either: a condition may be undefined for it.
+        if isUnreduced && not ctx.Running && (byzantine ctx asked).Length < asked.Needed then
+            each (fun c -> not c.Lie && take c)
+            each (fun c -> c.Lie && groups.Keys.Contains(keyOf c.Value) && take c)
+        else
+            each take
 
         // Where the liars alone are too few, only what an honest issuer said can be vouched for by enough: and
         // what an honest issuer said, every liar can repeat. So of the lies only those that agree with an honest issuer are built.
@@ -195,17 +225,45 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         ctx.Used.RemoveRange(before, ctx.Used.Count - before)
         stop
 
+    let isRetired (ctx: Context) (key: Value) (issuer: Value) : bool =
+        ctx.World.Retires.Contains p.Record
+        && not (isAbsent ctx.Me)
+        && contains ctx.State[ctx.Instance.Retired] (tuple [| ofString p.Record; issuer; key |])
+
     /// As many as are needed. Where others suffice, nobody is held to have used a retired statement.
     let sufficient (ctx: Context) key (members: Candidate[]) (distinct: Value[]) needed =
-        let isRetired (i: Value) =
-            ctx.World.Retires.Contains p.Record
-            && not (isAbsent ctx.Me)
-            && contains ctx.State[ctx.Instance.Retired] (tuple [| ofString p.Record; i; key |])
-
         distinct
-        |> Seq.sortBy isRetired
+        |> Seq.sortBy (isRetired ctx key)
         |> Seq.truncate needed
         |> Seq.map (fun i -> members |> Array.find (fun c -> Value.Same(c.Issuer, i)))
+
+    let available =
+        Statements(
+            { request with
+                Source = Source.Available
+            },
+            conditions
+        )
+
+    /// Whether the trigger needs a retired statement now, but not once the others that are available have arrived. It then waits for those.
+    let awaitsOthers (ctx: Context) (asked: Asked) (key: Value) (distinct: Value[]) (needed: int) : bool =
+        let suffice (issuers: Value[]) : bool =
+            (issuers |> Array.filter (isRetired ctx key >> not)).Length >= needed
+
+        let sufficeLater () : bool =
+            let groups = collect ctx asked available (byzantine ctx asked)
+
+            if binderSlot >= 0 then
+                ctx.Frame[binderSlot] <- key
+
+            groups.Keys.Contains key
+            && suffice (wantedOf ctx asked (groups.Members key) |> Array.map _.Issuer |> Array.distinct)
+
+        isUnreduced
+        && not ctx.Running
+        && request.IsTrigger
+        && not (suffice distinct)
+        && sufficeLater ()
 
     /// Every choice of issuers, and of one candidate for each.
     let choose (ctx: Context) key (members: Candidate[]) (distinct: Value[]) needed (next: unit -> bool) =
@@ -299,11 +357,12 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         && (if issuerSlot >= 0 || maps.Length > 0 || request.Use = Use.Keep then
                 choose ctx key members distinct needed next
             else
-                goOn ctx (sufficient ctx key members distinct needed) next)
+                not (awaitsOthers ctx asked key distinct needed)
+                && goOn ctx (sufficient ctx key members distinct needed) next)
 
     fun ctx next ->
         match valueOr ValueNone ctx (fun () -> ValueSome(asked ctx)) with
         | ValueSome asked ->
-            let groups = collect ctx asked
+            let groups = collect ctx asked statements (lies.Liars(ctx, asked.Issuers))
             groups.Keys.Exists(fun key -> matches ctx asked groups next key)
         | ValueNone -> false
