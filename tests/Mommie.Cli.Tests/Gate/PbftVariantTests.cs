@@ -20,7 +20,18 @@ public sealed class PbftVariantTests
                 + " && KNOWN [R MINUS { primary(p.v) } >= 2 * f, _, ME] Prepare(p.v, p.n, p.m)",
             ""
         ),
+        ["PbftUncheckedSnapshot"] = ("Checkpoint(w.stable, w.d)", "Checkpoint {{ n == w.stable; d == *; }}"),
     };
+
+    // PbftUncheckedSnapshot also lets a new primary catch up from the view changes, which is safe without its bug.
+    private static readonly (string Without, string With) CatchUp = (
+        "d == *; prepared == *certs; WHERE valid(w); }} WHERE !active && primary(view) == ME"
+            + " @@{ Int lo <- MAX({ stables[i] | i IN q });",
+        "d == *states; prepared == *certs; WHERE valid(w); }} FOR Replica source IN q"
+            + " WHERE !active && primary(view) == ME && FORALL i IN q : stables[i] <= stables[source]"
+            + " @@{ Int lo <- stables[source]; IF (lastExec < lo) { restore(states[source].app);"
+            + " last <- states[source].last; answers <- states[source].answers; lastExec <- lo; }"
+    );
 
     public static TheoryData<string> Variants =>
         new(
@@ -38,6 +49,8 @@ public sealed class PbftVariantTests
         Assert.True(Bugs.TryGetValue(variant, out var bug), $"add the bug of {variant} to {nameof(Bugs)}");
         var expected = ReplaceOnce(Protocol("Pbft"), "PROGRAM Pbft", $"PROGRAM {variant}");
         expected = ReplaceOnce(expected, CheckpointRetirement, "");
+        if (variant == "PbftUncheckedSnapshot")
+            expected = ReplaceOnce(expected, CatchUp.Without, CatchUp.With);
         Assert.Equal(ReplaceOnce(expected, bug.Correct, bug.Faulty), Protocol(variant));
     }
 
