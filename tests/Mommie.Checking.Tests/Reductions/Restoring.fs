@@ -13,7 +13,7 @@ open Mommie.Testing
 let private pick (r: Random) (xs: 'a list) = xs[r.Next xs.Length]
 
 /// A server that asks, publishes and restores in a random order, and a client that hears a liar and the server: of answers, or of what READS returns.
-let private generate (seed: int) : string =
+let generate (seed: int) : string =
     let r = Random seed
     let images = r.Next 3 = 0
 

@@ -215,6 +215,17 @@ let ask (limit: float option) (options: Invocation.TlcOptions) tools emitted (he
         tools
         emitted
 
+/// The files of a module as TLC reads them: comments only say where a MODEL stands.
+let private uncommented (emitted: Emit.ModelEmission) : string list =
+    emitted.Files
+    |> List.collect (fun (name, text) -> [ name; Regex.Replace(text, @"(?m)^\\\*.*\n", "") ])
+
+let private concluded (emitted: Emit.ModelEmission) (exit: int option) (lines: string list) : ModelResult =
+    let report = Output.empty ()
+    let reader = Output.Reader(Output.receive report, report.Loose.Add)
+    List.iter reader.Line lines
+    Tlc.conclude emitted report exit
+
 /// What TLC makes of an emitted module, as `ask` has it, and whether it was stopped before it ended.
 let check suite name limit (options: Invocation.TlcOptions) (emitted: Emit.ModelEmission) : ModelResult * bool =
     let mutable stopped = None
@@ -222,11 +233,7 @@ let check suite name limit (options: Invocation.TlcOptions) (emitted: Emit.Model
     let arguments =
         Invocation.alone { options with Java = [] } { Jar = ""; Java = "" } "" None emitted.Root
 
-    // Comments say where a MODEL stands.
-    let texts =
-        arguments
-        @ (emitted.Files
-           |> List.collect (fun (name, text) -> [ name; Regex.Replace(text, @"(?m)^\\\*.*\n", "") ]))
+    let texts = arguments @ uncommented emitted
 
     let run tools =
         let lines = List<string>()
@@ -239,8 +246,47 @@ let check suite name limit (options: Invocation.TlcOptions) (emitted: Emit.Model
 
     match said suite name texts run with
     | None -> stopped.Value, true
-    | Some(exit, lines) ->
-        let report = Output.empty ()
-        let reader = Output.Reader(Output.receive report, report.Loose.Add)
-        List.iter reader.Line lines
-        Tlc.conclude emitted report (Some exit), false
+    | Some(exit, lines) -> concluded emitted (Some exit) lines, false
+
+/// The answer saved under a key in the directory that MOMMIE_TLC_CACHE names, if it is set; otherwise that of `run`.
+let private cached (key: string) (run: unit -> (int * string list) option) : (int * string list) option =
+    let stopped = "stopped"
+
+    match Environment.GetEnvironmentVariable "MOMMIE_TLC_CACHE" with
+    | null
+    | "" -> run ()
+    | directory ->
+        let file = Path.Combine(Directory.CreateDirectory(directory).FullName, key + ".txt")
+
+        if not (File.Exists file) then
+            let partial = $"{file}.{Environment.ProcessId}"
+
+            match run () with
+            | Some(exit, lines) -> File.WriteAllLines(partial, string exit :: lines)
+            | None -> File.WriteAllLines(partial, [ stopped ])
+
+            File.Move(partial, file, true)
+
+        match List.ofArray (File.ReadAllLines file) with
+        | first :: lines when first <> stopped -> Some(int first, lines)
+        | _ -> None
+
+/// TLC's result from a resident JVM; None if it needs more CPU time than the limit.
+let checkIn
+    (jvm: ResidentTlc.Jvm)
+    (limit: TimeSpan)
+    (options: Invocation.TlcOptions)
+    (emitted: Emit.ModelEmission)
+    : ModelResult option =
+    let arguments =
+        Invocation.alone options jvm.Tools "states" None emitted.Root
+        |> List.skipWhile ((<>) "tlc2.TLC")
+        |> List.tail
+
+    let key =
+        hash ([ string version.Value; string limit ] @ arguments @ uncommented emitted)
+
+    cached key (fun () ->
+        jvm.Run(limit, emitted.Files, arguments)
+        |> Option.map (fun (exit, lines) -> exit, telling lines))
+    |> Option.map (fun (exit, lines) -> concluded emitted (Some exit) lines)

@@ -17,7 +17,7 @@ open Mommie.Testing
 let private most = 1_200
 
 /// A program of the corpus: its text, and its states as the reference semantics has them.
-type private Drawn =
+type Drawn =
     {
         Seed: int
         Text: string
@@ -57,55 +57,70 @@ let private taken (text: string) (program: Program) : int =
         ))
     |> List.fold max 0
 
-/// The program at a place of the corpus: the first of the seeds for it whose state space is neither trivial nor more than TLC
-/// searches in about a second, and that is `wanted`. `taken`: how many statements of liars a firing may take in, of which there may be `mostTaken`.
-let private drawn taken generate mostTaken wanted (place: int) : Drawn =
-    Seq.initInfinite (fun attempt -> 1_000 * place + attempt)
-    |> Seq.pick (fun seed ->
-        let text = generate seed
+/// The program of a seed, if its state space is neither trivial nor more than TLC searches in about a second. `taken`: how many statements of liars a firing
+/// may take in, of which there may be `mostTaken`.
+let sample (taken: string -> Program -> int) (generate: int -> string) (mostTaken: int) (seed: int) : Drawn option =
+    let text = generate seed
 
-        let program =
+    let program =
+        try
+            Programs.typed text
+        with e ->
+            failtestf "seed %d: %s\n%s" seed e.Message text
+
+    let space =
+        if taken text program > mostTaken then
+            None
+        else
             try
-                Programs.typed text
-            with e ->
-                failtestf "seed %d: %s\n%s" seed e.Message text
-
-        let space =
-            if taken text program > mostTaken then
+                Reference.explore Plan.stateReductions most program program.Models.Head
+            with World.TooLarge _ ->
                 None
-            else
-                try
-                    Reference.explore Plan.stateReductions most program program.Models.Head
-                with World.TooLarge _ ->
-                    None
 
-        match space with
-        | Some space when not space.Limited && space.Distinct > 1L && wanted space ->
-            Some
-                {
-                    Seed = seed
-                    Text = text
-                    Program = program
-                    Space = space
-                }
-        | _ -> None)
+    match space with
+    | Some space when not space.Limited && space.Distinct > 1L ->
+        Some
+            {
+                Seed = seed
+                Text = text
+                Program = program
+                Space = space
+            }
+    | _ -> None
 
 /// A corpus of programs, each named by its place.
-type private Corpus =
+type Corpus =
     {
-        Draw: int -> Drawn
+        /// the program of a seed, if it is of a suitable size
+        Sample: int -> Drawn option
+        /// whether a place takes a program with this state space
+        IsWanted: int -> Reference.Space -> bool
         Features: (string * Generator.Feature) list
     }
 
-let private whole =
+/// The seeds that are tried for a place, in order.
+let seedsOf (place: int) : int seq =
+    Seq.initInfinite (fun attempt -> 1_000 * place + attempt)
+
+/// The program at a place: the first of its seeds that is wanted.
+let private draw (corpus: Corpus) (place: int) : Drawn =
+    seedsOf place
+    |> Seq.choose corpus.Sample
+    |> Seq.find (fun drawn -> corpus.IsWanted place drawn.Space)
+
+let private any (_: int) (_: Reference.Space) : bool = true
+
+/// Everything that decides the state space, together.
+let whole: Corpus =
     {
-        Draw = drawn taken Generator.generate 8 (fun _ -> true)
+        Sample = sample taken Generator.generate 8
+        IsWanted = any
         Features = Generator.features
     }
 
 /// In a third of the programs something may have no value and always has one; in a third a shortest run ends at an ASSERT that fails, in a third where
 /// something has no value.
-let private failing =
+let failing: Corpus =
     let wanted place (space: Reference.Space) =
         let ends kind =
             space.First |> Set.exists (fun (k, _) -> k = kind)
@@ -116,36 +131,40 @@ let private failing =
         | _ -> ends ViolationKind.Evaluation
 
     {
-        Draw = fun place -> drawn taken FailingGenerator.generate 6 (wanted place) place
+        Sample = sample taken FailingGenerator.generate 6
+        IsWanted = wanted
         Features = FailingGenerator.features
     }
 
 /// Strings, names and constants as people write them.
-let private named =
+let named: Corpus =
     {
-        Draw = drawn taken NamedGenerator.generate 8 (fun _ -> true)
+        Sample = sample taken NamedGenerator.generate 8
+        IsWanted = any
         Features = NamedGenerator.features
     }
 
 /// What liars, inputs and EXTERNs say has to be bounded. TLC does not look whether a promise of RETIRE is broken, which is an expression without value here.
-let private bounded =
+let bounded: Corpus =
     {
-        Draw =
-            drawn (fun _ program -> BoundedPrograms.intake program) BoundedGenerator.generate 8 (fun s -> not s.Failed)
+        Sample = sample (fun _ program -> BoundedPrograms.intake program) BoundedGenerator.generate 8
+        IsWanted = fun _ space -> not space.Failed
         Features = BoundedGenerator.features
     }
 
 /// EVERY, ordered loops and the functions on sequences and maps.
-let private services: Corpus =
+let services: Corpus =
     {
-        Draw = drawn taken ServiceGenerator.generate 8 (fun _ -> true)
+        Sample = sample taken ServiceGenerator.generate 8
+        IsWanted = any
         Features = ServiceGenerator.features
     }
 
 /// Lies about records with collections. The patterns only read what is available, so there is no intake.
-let private lying: Corpus =
+let lying: Corpus =
     {
-        Draw = drawn (fun _ _ -> 0) LyingGenerator.generate 0 (fun _ -> true)
+        Sample = sample (fun _ _ -> 0) LyingGenerator.generate 0
+        IsWanted = any
         Features = []
     }
 
@@ -165,7 +184,7 @@ let private featuresOf (corpus: Corpus) (drawn: Drawn) =
 
 /// What there is to say against the checker, and against TLC; nothing where all agree. None: TLC was not given the time to finish, and what it said until
 /// then agrees. `tlc` gives its result, and whether it was stopped.
-let private differences (tlc: Emit.ModelEmission -> ModelResult * bool) (drawn: Drawn) : string list option =
+let differences (tlc: Emit.ModelEmission -> ModelResult * bool) (drawn: Drawn) : string list option =
     let model = drawn.Program.Models.Head
     let space = drawn.Space
 
@@ -261,7 +280,7 @@ let private compare (corpus: Corpus) (name: string) (size: int) : int * int =
                | _ -> 0)
 
     for place in places do
-        let drawn = corpus.Draw place
+        let drawn = draw corpus place
         states <- states + drawn.Space.Distinct
         violated <- violated + (if drawn.Space.Fault.IsSome then 1 else 0)
         failed <- failed + (if drawn.Space.Failed then 1 else 0)
@@ -307,7 +326,7 @@ let private contains (corpus: Corpus) (places: int list) =
     let rec missing names places =
         match places with
         | place :: rest when not (Set.isEmpty names) ->
-            missing (names - Set.ofList (featuresOf corpus (corpus.Draw place))) rest
+            missing (names - Set.ofList (featuresOf corpus (draw corpus place))) rest
         | _ -> names
 
     let names = corpus.Features |> List.map fst |> Set.ofList
