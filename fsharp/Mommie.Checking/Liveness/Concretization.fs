@@ -36,8 +36,15 @@ let rec private minimal (suffices: 'T list -> bool) (kept: 'T list) (candidates:
         let ofRight = minimal suffices (kept @ left) right
         minimal suffices (kept @ ofRight) left @ ofRight
 
+/// When promised statements arrive. Others arrive only if a step needs them.
+type Delivery =
+    /// only if a step needs them, so that an issuer that retires them or crashes loses the most
+    | Late
+    /// at once, so that a receiver's RETIRE drops the most
+    | Early
+
 [<Sealed>]
-type private Follower(coarse: World, machine: LiveMachine) =
+type private Follower(coarse: World, machine: LiveMachine, delivery: Delivery) =
     let shared: int[] = sharedPlaces coarse
 
     let project (state: State) : uint64 =
@@ -76,11 +83,16 @@ type private Follower(coarse: World, machine: LiveMachine) =
         |> List.tryHead
         |> Option.map snd
 
-    /// The states after `state`, up to one that corresponds to `target`. Promised statements arrive at once, others only if needed.
+    /// The states after `state`, up to one that corresponds to `target`.
     member _.Follow(state: State, target: State) : State list option =
         let due = HashSet<Duty>()
         machine.Owed(state, due.Add >> ignore)
-        let promised, optional = List.partition due.Contains (arrivals state)
+
+        // The search for a minimal set keeps the earlier candidates, and promised statements make the plainer run.
+        let promised, optional =
+            match delivery, List.partition due.Contains (arrivals state) with
+            | Early, both -> both
+            | Late, (promised, others) -> [], promised @ others
 
         let suffices (more: Duty list) : bool =
             (stepTo target (List.fold arrive state (promised @ more))).IsSome
@@ -94,8 +106,8 @@ type private Follower(coarse: World, machine: LiveMachine) =
             None
 
 /// The states of a run of the exact machine that takes the steps of the coarse run, if this finds one.
-let follow (coarse: World) (exact: Start.Started) (run: State list) : State list option =
-    let follower = Follower(coarse, LiveMachine exact)
+let follow (coarse: World) (exact: Start.Started) (delivery: Delivery) (run: State list) : State list option =
+    let follower = Follower(coarse, LiveMachine exact, delivery)
 
     (Some [ List.head run ], List.tail run)
     ||> List.fold (fun reached target ->

@@ -38,9 +38,11 @@ let coarsely (options: Options) (exact: Plan) : Answer =
     let concretize (started: Started) : Answer =
         started.World.Interrupt <- interrupt options.Cancel
 
-        match Concretization.follow (World.make plan) started coarse.Run with
-        | Some run -> confirm options started run
-        | None -> undecided exact "no run corresponds"
+        [ Concretization.Late; Concretization.Early ]
+        |> Seq.choose (fun delivery -> Concretization.follow (World.make plan) started delivery coarse.Run)
+        |> Seq.map (confirm options started)
+        |> Seq.tryFind _.Verdict.IsViolated
+        |> Option.defaultValue (undecided exact "no run corresponds")
 
     if coarse.Verdict.IsViolated then
         match (on exact concretize).Violation with

@@ -92,6 +92,8 @@ let private told (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Trace
         Cycle = Some way
     }
 
+let private mostReasons: int = 8
+
 /// What could be done in the cycle, is not, and why a fair run may leave it undone.
 let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : NamedValue list =
     let world = started.World
@@ -191,26 +193,38 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
 
     let explainer = StepDiagnosis.Explainer(started, Machine started)
 
-    world.Instances
-    |> Array.iteri (fun i instance ->
-        if
-            not (isByzantine last instance.Principal)
-            && not (contains last[Place.crashed] instance.Principal)
-        then
-            instance.Plan.Transitions
-            |> List.iteri (fun k t ->
-                let name = $"never: {instance.Principal.Text}.{t.Transition.Name}"
-                let hasFired = instance.Fired[k] >= 0 && last[instance.Fired[k]].Items.Length > 0
-
+    let disabled =
+        [
+            for i, instance in Array.indexed world.Instances do
                 if
-                    t.Transition.On.IsNone
-                    && not hasFired
-                    && not (firedOnTheWay.Contains(i, k))
-                    && not (result.Exists(fun r -> r.Name = name))
+                    not (
+                        isByzantine last instance.Principal
+                        || contains last[Place.crashed] instance.Principal
+                    )
                 then
-                    say name (explainer.NotEnabled(i, k, last)).Message))
+                    for k, t in List.indexed instance.Plan.Transitions do
+                        let name = $"never: {instance.Principal.Text}.{t.Transition.Name}"
+                        let hasFired = instance.Fired[k] >= 0 && last[instance.Fired[k]].Items.Length > 0
 
-    result |> Seq.sortBy _.Name |> Seq.truncate 8 |> List.ofSeq
+                        if
+                            t.Transition.On.IsNone
+                            && not hasFired
+                            && not (firedOnTheWay.Contains(i, k))
+                            && not (result.Exists(fun r -> r.Name = name))
+                        then
+                            name, i, k
+        ]
+
+    // What could happen and need not says more than what cannot happen, so it is never crowded out.
+    for name, i, k in disabled |> List.sort |> List.truncate (max 0 (mostReasons - result.Count)) do
+        let instance = world.Instances[i]
+
+        let sure =
+            Array.init instance.Known.Length (fun r -> machine.Sure(instance, last, r))
+
+        say name (explainer.NotEnabled(i, k, last, sure)).Message
+
+    result |> Seq.sortBy _.Name |> Seq.truncate mostReasons |> List.ofSeq
 
 let private violation (started: Started) (graph: Graph) (case: Case) (lasso: Cycles.Lasso) : Violation =
     let property = started.World.Plan.Live.Value.Property
@@ -227,7 +241,12 @@ let private violation (started: Started) (graph: Graph) (case: Case) (lasso: Cyc
                    " after which nothing has to happen"
                else
                    "")
-        Values = case.Names @ undone started graph lasso
+        // A coarse run is only a candidate, and is never shown.
+        Values =
+            if started.World.Plan.Live.Value.Coarse then
+                []
+            else
+                case.Names @ undone started graph lasso
         Trace = told started graph lasso
     }
 
@@ -484,10 +503,14 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
                 Unmet = exercise.Unmet
             }
 
-/// The states of a run from one on in which what is owed is done, until nothing is: a tool may end a run where its rest does not matter to the formula.
+/// Owed steps may never end, as with a retry that is FAIR.
+let private longestContinuation: int = 2_000
+
+/// The states of a run from one on in which what is owed is done within BOUND, until nothing is: a tool may end a run where its rest does not matter to the formula.
 let private continued (started: Started) (last: State) : State list =
     let machine = LiveMachine started
     let seen = HashSet [ fingerprint last ]
+    let within = StateConditions.bound started (context started)
 
     let rec go (state: State) (found: State list) =
         let owed = HashSet<Duty>()
@@ -503,6 +526,7 @@ let private continued (started: Started) (last: State) : State list =
                     && failure.IsNone
                     && not move.Untimely
                     && owed.Contains d
+                    && (within (Plain successor)).IsTrue
                     && seen.Add(fingerprint successor)
                     ->
                     next <- Some(Array.copy successor)
@@ -510,8 +534,8 @@ let private continued (started: Started) (last: State) : State list =
         )
 
         match next with
-        | Some s -> go s (s :: found)
-        | None -> found
+        | Some s when seen.Count < longestContinuation -> go s (s :: found)
+        | _ -> found
 
     go last []
 

@@ -204,13 +204,15 @@ type Explainer(started: Started, machine: Step.Machine) =
 
     /// Why the transition does not fire as the step says. `index`: the node's place among the instances.
     member this.Transition(index: int, transition: int, state: State, s: Trace.Step) : Reason =
-        this.Explain(index, transition, state, Some s)
+        this.Explain(index, transition, state, Some s, None)
 
-    /// Why the transition cannot fire in the state, whatever its trigger binds.
-    member this.NotEnabled(index: int, transition: int, state: State) : Reason =
-        this.Explain(index, transition, state, None)
+    /// Why the transition cannot fire in the state, whatever its trigger binds. `sure`: by tracked type, what the node is promised or holds.
+    member this.NotEnabled(index: int, transition: int, state: State, sure: Value[]) : Reason =
+        this.Explain(index, transition, state, None, Some sure)
 
-    member private _.Explain(index: int, transition: int, state: State, told: Trace.Step option) : Reason =
+    member private _.Explain
+        (index: int, transition: int, state: State, told: Trace.Step option, sure: Value[] option)
+        : Reason =
         let instance = world.Instances[index]
         let node = instance.Principal
         let plan' = instance.Plan.Transitions[transition]
@@ -224,8 +226,9 @@ type Explainer(started: Started, machine: Step.Machine) =
         let most =
             lazy
                 (try
-                    machine.Arriving(index, Plain state)
-                    |> Array.mapi (fun k more -> union known[k] (set more))
+                    sure
+                    |> Option.defaultWith (fun () -> machine.Arriving(index, Plain state) |> Array.map set)
+                    |> Array.map2 union known
                  with TooLarge _ ->
                      known)
 

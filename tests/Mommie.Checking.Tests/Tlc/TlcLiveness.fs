@@ -233,6 +233,12 @@ let private citing: Test list =
             }
     ]
 
+let private timeouts: Test list =
+    [
+        for name, text, expected in Timeouts.cases do
+            known name text [ expected ]
+    ]
+
 /// What TLC would print of a run that is not fair: the client asks, and then nothing happens, though the server owes an answer.
 let private starving =
     let state n action asked calls published =
@@ -267,6 +273,7 @@ let tests =
         (programs
          @ periodic
          @ retiring
+         @ timeouts
          @ citing
          @ large
          @ [

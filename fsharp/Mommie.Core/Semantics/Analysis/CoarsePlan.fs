@@ -5,6 +5,7 @@
 /// A property that holds here holds; a counterexample may be spurious.
 module Mommie.Core.Semantics.CoarsePlan
 
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Plan
 
@@ -37,11 +38,32 @@ let make (exact: Plan) : Plan =
         Live = exact.Live |> Option.map (fun live -> { live with Coarse = true })
     }
 
+let private isCoarse (plan: Plan) : bool = plan.Live |> Option.exists _.Coarse
+
 /// Whether a KNOWN of the tracked type reads what is available when the node fires.
 let readsAvailable (plan: Plan) (node: NodePlan) (record: string) : bool =
-    plan.Live |> Option.exists _.Coarse && not (node.Explicit.Contains record)
+    isCoarse plan && not (node.Explicit.Contains record)
 
-/// Whether a firing remembers the statements of this type that its trigger uses.
-let remembers (plan: Plan) (record: string) : bool =
-    plan.Live
-    |> Option.forall (fun live -> not live.Coarse || live.Cite.Pairs |> List.exists (snd >> (=) record))
+let private cites (record: string) (body: Statement list) : bool =
+    Walk.statements body
+    |> Seq.exists (fun s ->
+        match s.Node with
+        | PublishStatement p -> Walk.citedPatterns p |> List.exists (fun cited -> cited.Record = record)
+        | _ -> false)
+
+/// Whether a firing remembers the statements of this type that its trigger uses. A coarse machine does so for the sake of a citation:
+/// the transition's own, or one by a transition that has to rely on what the node has seen before.
+let remembers (plan: Plan) (node: Node) (firing: Transition) (record: string) : bool =
+    let citesFromMemory (t: Transition) : bool =
+        cites record t.Body && t.When |> List.forall (fun p -> p.Record <> record)
+
+    not (isCoarse plan)
+    || plan.Live.Value.Cite.Pairs |> List.exists (snd >> (=) record)
+       && (cites record firing.Body || List.exists citesFromMemory node.Transitions)
+
+/// Whether the end of a promise remembers the statements that its UNTIL uses. A coarse machine does so if they agree on a field;
+/// otherwise they are numerous, and seldom make a quorum for a trigger.
+let remembersUntil (plan: Plan) (until: Pattern) : bool =
+    not (isCoarse plan)
+    || until.Fields.IsEmpty
+    || until.Fields |> List.exists (fun f -> f.IsEquals || f.IsUnivalent)

@@ -69,7 +69,8 @@ type LiveMachine(started: Started) =
     let owed = firing.Triggers Reading.Held
     let forms = lieForms started
 
-    /// By role and PUBLISH with UNTIL: the scope, the slots of what it keeps, the variables it keeps, the pattern.
+    /// By role and PUBLISH with UNTIL: the scope, the slots of what it keeps, the variables it keeps, the pattern, and whether
+    /// the node remembers what that uses.
     let untils =
         plan.Nodes
         |> List.map (fun n ->
@@ -85,13 +86,27 @@ type LiveMachine(started: Started) =
                     let source, use' =
                         if n.Explicit.Contains until.Record then
                             Source.Held, Use.None
-                        else
+                        elif CoarsePlan.remembersUntil plan until then
                             Source.Available, Use.Keep
+                        else
+                            Source.Available, Use.None
 
                     let matcher = Matching.compile compiler scope source use' 0 [] everyLie until
 
-                    scope, slots, Array.ofList variables, matcher)))
+                    scope, slots, Array.ofList variables, matcher, use' = Use.Keep)))
         |> Map.ofList
+
+    /// By role and transition: the record types of which a firing remembers what it uses.
+    let remembered: Map<string, Set<string>[]> =
+        Map
+            [
+                for n in plan.Nodes ->
+                    n.Node.Role,
+                    [|
+                        for t in n.Transitions ->
+                            Set(n.Tracked |> List.filter (CoarsePlan.remembers plan n.Node t.Transition))
+                    |]
+            ]
 
     let plainly kind index =
         {
@@ -230,7 +245,7 @@ type LiveMachine(started: Started) =
                 instance,
                 view,
                 t,
-                holding (CoarsePlan.remembers plan) instance state,
+                holding remembered[instance.Plan.Node.Role].[t.Index].Contains instance state,
                 fun remember ->
                     let does = duty Trace.StepKind.Transition index t.Index (firing.InstanceOf t)
 
@@ -326,7 +341,7 @@ type LiveMachine(started: Started) =
             for p in state[instance.Promises].Items do
                 match untils[instance.Plan.Node.Role][Promise.site p] with
                 | None -> ()
-                | Some(scope, slots, variables, matcher) ->
+                | Some(scope, slots, variables, matcher, remembers) ->
                     enter instance state
                     let values = Promise.kept p
                     let seen = Array.copy state
@@ -340,7 +355,7 @@ type LiveMachine(started: Started) =
 
                     matcher ctx (fun () ->
                         let next = Array.copy state
-                        let held = holding (fun _ -> true) instance state ctx.Held
+                        let held = holding (fun _ -> remembers) instance state ctx.Held
                         instance.Known |> Array.iteri (fun k place -> next[place] <- held[k])
                         next[instance.Promises] <- minus state[instance.Promises] (sortedSet [| p |])
 

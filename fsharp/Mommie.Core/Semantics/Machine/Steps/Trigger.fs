@@ -172,7 +172,7 @@ let private matcher
 
                 let tracked =
                     List.contains p.Record node.Tracked
-                    && CoarsePlan.remembers compiler.World.Plan p.Record
+                    && CoarsePlan.remembers compiler.World.Plan node.Node t.Transition p.Record
 
                 let held =
                     match reading with
