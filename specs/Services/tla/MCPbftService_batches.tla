@@ -1,5 +1,5 @@
 ------------------------ MODULE MCPbftService_batches ------------------------
-\* MODEL batches of PbftService.mommie:479
+\* MODEL batches of PbftService.mommie:482
 \* Two clients, whose requests may share a slot.
 EXTENDS PbftService_batches
 

@@ -1,5 +1,5 @@
 ------------------------ MODULE MCPbftService_change -------------------------
-\* MODEL change of PbftService.mommie:535
+\* MODEL change of PbftService.mommie:541
 \* A view change away from an equivocating primary. Locked stands in for execution.
 EXTENDS PbftService_change
 

@@ -1,5 +1,5 @@
 ------------------------ MODULE MCPbftService_normal -------------------------
-\* MODEL normal of PbftService.mommie:462
+\* MODEL normal of PbftService.mommie:464
 \* View 0 under every placement of faults.
 EXTENDS PbftService
 

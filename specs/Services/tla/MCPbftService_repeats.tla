@@ -1,5 +1,5 @@
 ------------------------ MODULE MCPbftService_repeats ------------------------
-\* MODEL repeats of PbftService.mommie:497
+\* MODEL repeats of PbftService.mommie:501
 \* A Byzantine primary that repeats a request, within a batch and in the next slot.
 EXTENDS PbftService_batches
 

@@ -1,5 +1,5 @@
 ------------------------- MODULE MCPbftService_slots -------------------------
-\* MODEL slots of PbftService.mommie:618
+\* MODEL slots of PbftService.mommie:624
 \* Two slots in a view change, of which the first may be left open.
 EXTENDS PbftService_change
 

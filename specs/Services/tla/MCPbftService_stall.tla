@@ -1,5 +1,5 @@
 ------------------------- MODULE MCPbftService_stall -------------------------
-\* MODEL stall of PbftService.mommie:574
+\* MODEL stall of PbftService.mommie:580
 \* A view change to a Byzantine primary, with execution, checkpoints and state transfer.
 EXTENDS PbftService
 

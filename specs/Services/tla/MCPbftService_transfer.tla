@@ -1,5 +1,5 @@
 ----------------------- MODULE MCPbftService_transfer ------------------------
-\* MODEL transfer of PbftService.mommie:517
+\* MODEL transfer of PbftService.mommie:522
 \* A checkpoint, which a replica may reach by execution or by state transfer.
 EXTENDS PbftService
 

@@ -1,5 +1,5 @@
 ------------------------ MODULE MCPbftService_usurper ------------------------
-\* MODEL usurper of PbftService.mommie:554
+\* MODEL usurper of PbftService.mommie:560
 \* A view change to a Byzantine primary.
 EXTENDS PbftService_change
 

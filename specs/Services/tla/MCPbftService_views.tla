@@ -1,5 +1,5 @@
 ------------------------- MODULE MCPbftService_views -------------------------
-\* MODEL views of PbftService.mommie:594
+\* MODEL views of PbftService.mommie:600
 \* Three views, so that a new primary chooses between certificates. Replicas suspect in a fixed order.
 EXTENDS PbftService_change
 

@@ -1,5 +1,5 @@
 ----------------------- MODULE MCRaftService_conflict ------------------------
-\* MODEL conflict of RaftService.mommie:468
+\* MODEL conflict of RaftService.mommie:476
 EXTENDS RaftService_quorum
 
 CONSTANTS

@@ -1,5 +1,5 @@
 ----------------------- MODULE MCRaftService_overwrite -----------------------
-\* MODEL overwrite of RaftService.mommie:486
+\* MODEL overwrite of RaftService.mommie:494
 EXTENDS RaftService_quorum
 
 CONSTANTS

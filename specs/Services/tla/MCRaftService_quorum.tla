@@ -1,5 +1,5 @@
 ------------------------ MODULE MCRaftService_quorum -------------------------
-\* MODEL quorum of RaftService.mommie:450
+\* MODEL quorum of RaftService.mommie:458
 EXTENDS RaftService_quorum
 
 CONSTANTS

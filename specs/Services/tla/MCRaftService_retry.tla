@@ -1,5 +1,5 @@
 ------------------------- MODULE MCRaftService_retry -------------------------
-\* MODEL retry of RaftService.mommie:417
+\* MODEL retry of RaftService.mommie:423
 EXTENDS RaftService
 
 CONSTANTS

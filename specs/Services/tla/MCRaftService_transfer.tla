@@ -1,5 +1,5 @@
 ----------------------- MODULE MCRaftService_transfer ------------------------
-\* MODEL transfer of RaftService.mommie:433
+\* MODEL transfer of RaftService.mommie:440
 EXTENDS RaftService
 
 CONSTANTS
