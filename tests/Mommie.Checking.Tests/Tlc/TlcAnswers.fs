@@ -248,28 +248,21 @@ let check suite name limit (options: Invocation.TlcOptions) (emitted: Emit.Model
     | None -> stopped.Value, true
     | Some(exit, lines) -> concluded emitted (Some exit) lines, false
 
-/// The answer saved under a key in the directory that MOMMIE_TLC_CACHE names, if it is set; otherwise that of `run`.
+/// The answer that the cache has for a key, or else that of `run`.
 let private cached (key: string) (run: unit -> (int * string list) option) : (int * string list) option =
     let stopped = "stopped"
 
-    match Environment.GetEnvironmentVariable "MOMMIE_TLC_CACHE" with
-    | null
-    | "" -> run ()
-    | directory ->
-        let file = Path.Combine(Directory.CreateDirectory(directory).FullName, key + ".txt")
+    match TlcCache.find key with
+    | Some(first :: lines) when first <> stopped -> Some(int first, lines)
+    | Some _ -> None
+    | None ->
+        let answer = run ()
 
-        if not (File.Exists file) then
-            let partial = $"{file}.{Environment.ProcessId}"
+        match answer with
+        | Some(exit, lines) -> TlcCache.save key (string exit :: lines)
+        | None -> TlcCache.save key [ stopped ]
 
-            match run () with
-            | Some(exit, lines) -> File.WriteAllLines(partial, string exit :: lines)
-            | None -> File.WriteAllLines(partial, [ stopped ])
-
-            File.Move(partial, file, true)
-
-        match List.ofArray (File.ReadAllLines file) with
-        | first :: lines when first <> stopped -> Some(int first, lines)
-        | _ -> None
+        answer
 
 /// TLC's result from a resident JVM; None if it needs more CPU time than the limit.
 let checkIn

@@ -141,9 +141,11 @@ let private places () : int list =
 let private fill (jvm: ResidentTlc.Jvm) (seen: HashSet<string>) (place: int) : Entry list =
     let source = sources[place - 1]
     let entries = List<Entry>()
+    let compared = List<string>()
 
     let settles (seed: int) (candidate: Candidate) : bool =
         let outcome = candidate.Compare jvm
+        compared.Add(string seed)
 
         entries.Add
             {
@@ -158,14 +160,18 @@ let private fill (jvm: ResidentTlc.Jvm) (seen: HashSet<string>) (place: int) : E
             true
         | other -> other.IsHolds || other.IsViolated
 
+    // Most seeds give unsuitable programs, and finding that out costs more than a comparison.
+    let key = $"seeds-{place}"
+    let suitable = TlcCache.find key |> Option.defaultValue [] |> List.map int
+
     let isFilled =
-        TlcPrograms.seedsOf place
-        |> Seq.take 1_000
+        Seq.append suitable (TlcPrograms.seedsOf place |> Seq.take 1_000)
         |> Seq.exists (fun seed ->
             source.Sample seed
             |> Option.exists (fun candidate -> seen.Add candidate.Text && settles seed candidate))
 
     Expect.isTrue isFilled $"{source.Name} has a comparable program for place {place}"
+    TlcCache.save key (List.ofSeq compared)
     List.ofSeq entries
 
 let private count (test: Outcome -> bool) (entries: Entry list) : int =
