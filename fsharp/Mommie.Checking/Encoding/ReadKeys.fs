@@ -115,7 +115,14 @@ type ReadLog() =
         asked.Clear()
         round <- round + 1
 
-    member _.Note(question: ReadKey) =
+    /// A log that receives the same reads.
+    member val Copy: ReadLog voption = ValueNone with get, set
+
+    member this.Note(question: ReadKey) : unit =
+        match this.Copy with
+        | ValueSome copy -> copy.Note question
+        | ValueNone -> ()
+
         if question.Id >= seen.Length then
             System.Array.Resize(&seen, 2 * (question.Id + 1))
 

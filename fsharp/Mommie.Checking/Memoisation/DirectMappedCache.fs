@@ -73,12 +73,11 @@ type Table<'r when 'r: null and 'r: not struct>(width: int) =
 
 /// Results of one function of a state. One per thread.
 ///
-/// The function reads a state as answers to questions alone, and `lately` says what these tell apart. Of the group `own` (-1: of none) the number counts, not
-/// what is told apart of it.
+/// The function reads a state as answers to questions alone, and `lately` says what these tell apart.
 [<Sealed; AllowNullLiteral>]
-type DirectMapped<'r when 'r: null and 'r: not struct>(width: int, own: int, lately: CurrentProjection) =
+type DirectMapped<'r when 'r: null and 'r: not struct>(width: int, lately: CurrentProjection) =
     let table = Table<'r> width
-    let mutable shapes: Shapes = null
+    let mutable known: Projection = null
     let mutable asked = -1
     let mutable patience = patience
     let mutable missed = patience
@@ -87,25 +86,20 @@ type DirectMapped<'r when 'r: null and 'r: not struct>(width: int, own: int, lat
 
     let learn () =
         if missed >= patience then
-            let struct (now, count) = lately.Projection()
+            let now, count = lately.Projection()
             table.Clear()
-            patience <- if isNull shapes then patience else 2 * patience
-            shapes <- Shapes now
+            patience <- if isNull known then patience else 2 * patience
+            known <- now
             asked <- count
             missed <- 0
 
     /// The result for the vector, null where it must be found (and `Keep` told of it).
     member _.Find(vector: int[]) : 'r =
         learn ()
-        let known = shapes.Projection
         let key = table.Key
 
         for g in 0 .. width - 1 do
-            key[g] <-
-                if g = own then
-                    vector[g]
-                else
-                    known.Class(g, vector[g], vector)
+            key[g] <- known.Class(g, vector[g])
 
         let result = table.Find()
 
@@ -128,8 +122,8 @@ type DirectMapped<'r when 'r: null and 'r: not struct>(width: int, own: int, lat
         for g in 0 .. width - 1 do
             key[g] <-
                 match choices[g] with
-                | null -> 2 * shapes.Projection.Class(g, vector[g], vector)
-                | several -> several.Shape(shapes, g, vector)
+                | null -> 2 * known.Class(g, vector[g])
+                | several -> several.Shape(known, g)
 
         table.Find()
 
@@ -139,10 +133,3 @@ type DirectMapped<'r when 'r: null and 'r: not struct>(width: int, own: int, lat
             table.Put result
         else
             missed <- missed + 1
-
-    /// Whether the function may tell two numbers of a group apart: all that it has ever found may depend on that.
-    member _.Distinguishes(group: int, a: int, b: int, vector: int[]) : bool =
-        group = own
-        || lately.Asked <> asked
-        || shapes.Projection.Class(group, a, vector)
-           <> shapes.Projection.Class(group, b, vector)

@@ -121,7 +121,6 @@ type Memo<'r when 'r: null and 'r: not struct>(interners: Interner[], news: NewR
     let mutable questions: ReadKey[] = [||]
     let mutable groups = 0UL
     let mutable evaluations = 0
-    let mutable looked = 0
 
     // The leaf for the vector, null where it must be evaluated.
     let leaf (vector: int[]) : Node<'r> =
@@ -175,17 +174,6 @@ type Memo<'r when 'r: null and 'r: not struct>(interners: Interner[], news: NewR
 
     /// How often the function was evaluated.
     member _.Evaluations = Volatile.Read(&evaluations)
-
-    /// Whether it is of use, looked at after so many calls of this: not where nodes read so much of each other that hardly any situation comes twice.
-    member _.Worth(trial: int) =
-        if looked < trial then
-            looked <- looked + 1
-            true
-        else
-            if looked = trial then
-                looked <- if 4 * evaluations > trial then trial + 1 else trial + 2
-
-            looked = trial + 2
 
     /// The result for the vector, null where it must be evaluated.
     member _.Find(vector: int[]) : 'r =

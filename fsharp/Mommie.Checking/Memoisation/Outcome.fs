@@ -64,6 +64,9 @@ type Successors(changes: Change[], generated: int, fired: struct (int * int)[], 
                     c.Delta
         |]
 
+    /// a hash of `Changes` and `Generated`
+    member val Hash: int = changes |> Array.fold (fun hash c -> hash * 31 + int c.Delta) generated
+
     /// how many steps lead to a successor, duplicates and those that change nothing included
     member _.Generated = generated
     /// by index in `Machine.Moves`: how many of them are firings of that transition
@@ -162,9 +165,7 @@ type private ByChanges =
         Of: Successors
     }
 
-    override this.GetHashCode() =
-        this.Of.Changes
-        |> Array.fold (fun hash c -> hash * 31 + int c.Delta) this.Of.Generated
+    override this.GetHashCode() = this.Of.Hash
 
     override this.Equals(other) =
         match other with
@@ -177,7 +178,7 @@ type private ByChanges =
 
             a.Generated = b.Generated
             && a.Failures.Length + b.Failures.Length = 0
-            && a.Fired = b.Fired
+            && all (fun (struct (m: int, n: int)) (struct (k, l)) -> m = k && n = l) a.Fired b.Fired
             // What a change adds to a fingerprint depends on the state that it is one of.
             && all (fun (c: Change) (d: Change) -> c.Delta = d.Delta && c.Same d) a.Changes b.Changes
 
@@ -188,6 +189,13 @@ type Alike() =
     let ways = ConcurrentDictionary<ByWay, Outcome>()
     let outcomes = ConcurrentDictionary<ByWays, Outcomes>()
     let successors = ConcurrentDictionary<ByChanges, Successors>()
+
+    /// Such a way.
+    member _.Of(way: Outcome) : Outcome =
+        if way.Failure.IsSome then
+            way
+        else
+            ways.GetOrAdd({ Way = way }, way)
 
     /// The outcomes of a move that can be taken in these ways. `group`: the only group that they change, -1 where there are several.
     member _.Of(all: Outcome[], group: int) : Outcomes =

@@ -1,7 +1,7 @@
 /// The successors of encoded states, by memoised moves.
 ///
 /// Two layers. Each move of the reference machine is a memo: its outcomes (what it writes) by what it read. Over them, for each node,
-/// a memo of the node's successors as numbers, by the node's own group as a whole and what its moves read of the others: this is what
+/// a `LocalCache` of the node's successors as numbers, by the node's own group as a whole and what its moves read of the others: this is what
 /// exploring looks up. The machine of the reference semantics runs only where both have no entry.
 module internal Mommie.Checking.Memoisation.Successors
 
@@ -11,21 +11,17 @@ open System.Threading
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
-open Mommie.Core.Semantics.View
 open Mommie.Core.Semantics.Firing
-open Mommie.Core.Semantics.Step
 open Mommie.Core.Semantics.Start
 open Mommie.Checking.Encoding.Layout
 open Mommie.Checking.Encoding.ReadKeys
 open Mommie.Checking.Memoisation.ReadSequences
-open Mommie.Checking.Memoisation.Projection
-open Mommie.Checking.Memoisation.DirectMappedCache
+open Mommie.Checking.Memoisation.Footprint
+open Mommie.Checking.Memoisation.LocalCache
 open Mommie.Checking.Memoisation.TrackedView
 open Mommie.Checking.Memoisation.Memo
 open Mommie.Checking.Memoisation.Outcome
-
-/// How often a memo of whole families is looked at before it is judged.
-let private trial = 100_000
+open Mommie.Checking.Memoisation.MoveEvaluator
 
 /// A state has more successors than were to be made at once.
 exception Crowded
@@ -77,7 +73,9 @@ type SharedSuccessors(store: Store, moves: StepId[], isLate: StepId -> bool, atO
     let layout = store.Layout
 
     let byMove =
-        moves |> Array.map (fun _ -> Memo<Outcomes>(store.Interners, store.NewReads))
+        moves |> Array.map (fun _ -> Memo<Outcomes>(store.Interners, NewReads()))
+
+    let parts = moves |> Array.map (fun _ -> PartMemos(1, 1))
 
     // The moves of each node, and of each liar; late ones on their own.
     let families =
@@ -87,46 +85,29 @@ type SharedSuccessors(store: Store, moves: StepId[], isLate: StepId -> bool, atO
         |> Array.map (fun (_, family) -> family |> Array.map fst)
 
     let byFamily =
-        families |> Array.map (fun _ -> Memo<Successors>(store.Interners, NewReads()))
+        families
+        |> Array.map (fun family ->
+            let move = moves[family[0]]
+
+            let principal =
+                if move.Kind = Trace.StepKind.Lie then
+                    layout.World.Principals[move.Instance]
+                else
+                    layout.World.Instances[move.Instance].Principal
+
+            SharedCache<Successors>(store.Footprints, layout.OwnerOf principal, layout.Width))
 
     let written: uint64[] = moves |> Array.map (fun _ -> 0UL)
 
     let alike = Alike()
 
-    let latelyOf (moves: int[]) =
-        CurrentProjection(
-            store.Interners,
-            (fun () -> store.NewReads.Count),
-            (fun () -> moves |> Seq.collect (fun m -> byMove[m].Questions))
-        )
-
-    let lately = Array.init moves.Length (fun m -> latelyOf [| m |])
-
-    // The groups that the successors of a family contain as wholes.
-    let own =
-        families
-        |> Array.map (fun family ->
-            [|
-                for m in family do
-                    if moves[m].Kind = Trace.StepKind.Lie then
-                        match layout.OwnerOf layout.World.Principals[moves[m].Instance] with
-                        | -1 -> ()
-                        | owner -> owner
-                    else
-                        layout.OwnerOf layout.World.Instances[moves[m].Instance].Principal
-
-                    if moves[m].Kind = Trace.StepKind.Crash then
-                        layout.GroupOf Place.crashed
-            |]
-            |> Array.distinct)
-
     member _.Store = store
     member _.Moves = moves
     member _.AtOnce = atOnce
     member _.ByMove: Memo<Outcomes>[] = byMove
-    member _.ByFamily: Memo<Successors>[] = byFamily
+    member _.Parts: PartMemos[] = parts
+    member _.ByFamily: SharedCache<Successors>[] = byFamily
     member _.Families: int[][] = families
-    member _.Own: int[][] = own
 
     /// What is found again and again, once.
     member _.Alike: Alike = alike
@@ -144,18 +125,9 @@ type SharedSuccessors(store: Store, moves: StepId[], isLate: StepId -> bool, atO
 
         groups
 
-    /// The groups, as bits, that it has written so far.
-    member _.Written(move: int) : uint64 = Volatile.Read(&written[move])
-
     /// Notes that a move writes groups.
     member _.Writes(move: int, groups: uint64) =
         Interlocked.Or(&written[move], groups) |> ignore
-
-    /// What moves tell apart.
-    member _.Together(moves: int[]) : CurrentProjection = latelyOf moves
-
-    /// What each move tells apart.
-    member _.CurrentProjection: CurrentProjection[] = lately
 
     /// Drops what was evaluated.
     member _.Forget() =
@@ -165,6 +137,9 @@ type SharedSuccessors(store: Store, moves: StepId[], isLate: StepId -> bool, atO
         for m in byFamily do
             m.Forget()
 
+        for memos in parts do
+            memos.Clear()
+
         alike.Forget()
 
 /// Finds successors. One per thread.
@@ -172,28 +147,7 @@ type SharedSuccessors(store: Store, moves: StepId[], isLate: StepId -> bool, atO
 type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
     let store = shared.Store
     let layout = store.Layout
-    let machine = Machine started
-    let notes = ReadLog()
-    let sequences = store.Sequences
-
-    let outcome (id: StepId) (next: View) (failure: Failure option) : Outcome =
-        match next with
-        | :? Tracked as t ->
-            {
-                Id = id
-                Places = t.Places.ToArray()
-                Statements = t.Statements.ToArray()
-                Answers = t.Answers.ToArray()
-                Failure = failure
-            }
-        | _ ->
-            {
-                Id = id
-                Places = [||]
-                Statements = [||]
-                Answers = [||]
-                Failure = failure
-            }
+    let evaluator = MoveEvaluator(store, shared.Alike, started)
 
     let groupsOf (o: Outcome) =
         seq {
@@ -212,21 +166,14 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
 
         match memo.Recall vector with
         | struct (null, _) ->
-            notes.Clear()
-            let found = List<Outcome>()
+            let check (count: int) (o: Outcome) =
+                if count > most then
+                    raise Crowded
 
-            machine.Move(
-                shared.Moves[index],
-                Tracked(store, notes, vector),
-                ViewVisit(fun id next failure ->
-                    let o = outcome id next failure
-                    found.Add o
+                look o
 
-                    if found.Count > most then
-                        raise Crowded
-
-                    look o)
-            )
+            let struct (found, asked) =
+                evaluator.Evaluate(shared.Moves[index], shared.Parts[index], vector, check)
 
             let groups = found |> Seq.collect groupsOf |> Seq.distinct |> List.ofSeq
 
@@ -238,8 +185,7 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
             // Noted before anyone finds the outcomes.
             shared.Writes(index, groups |> List.fold (fun bits g -> bits ||| (1UL <<< min g 63)) 0UL)
 
-            let found = shared.Alike.Of(found.ToArray(), group)
-            let asked = sequences.Of notes.Asked
+            let found = shared.Alike.Of(found, group)
             memo.Add(vector, asked, found)
             struct (found, asked)
         | known -> known
@@ -345,52 +291,56 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
             parts[0]
         else
             let changes = Distinct()
+            let fired = List<struct (int * int)>()
+            let failures = List<struct (StepId * Failure)>()
+            let mutable generated = 0
 
             for p in parts do
+                generated <- generated + p.Generated
+                fired.AddRange p.Fired
+                failures.AddRange p.Failures
+
                 for c in p.Changes do
                     changes.Add c
 
-            Successors(
-                changes.ToArray(),
-                parts |> Seq.sumBy _.Generated,
-                parts |> Seq.collect _.Fired |> Array.ofSeq,
-                parts |> Seq.collect _.Failures |> Array.ofSeq
-            )
+            Successors(changes.ToArray(), generated, fired.ToArray(), failures.ToArray())
 
-    // By move, for those asked for: the outcomes.
-    let recent =
-        Array.init shared.Moves.Length (fun move ->
-            lazy (DirectMapped<Outcomes>(layout.Width, -1, shared.CurrentProjection[move])))
+    let caches: LocalCache<Successors>[] =
+        shared.ByFamily |> Array.map (fun cache -> LocalCache(cache, store.NewReads))
+
+    // A crash writes the crashed set, so its successor depends on all of that group.
+    let crashed: Sequence =
+        match layout.GroupOf Place.crashed with
+        | -1 -> null
+        | group -> store.Sequences.Of(List [ store.Whole group ])
 
     // The parts of a family that lead anywhere.
     let parts = List<Successors>()
 
-    // With what they depend on, where that is wanted.
-    let evaluate (family: int) (vector: int[]) (wanted: bool) : struct (Successors * Sequence) =
+    // After a miss in the family's cache.
+    let evaluate (family: int) (vector: int[]) : Successors =
         parts.Clear()
-        let mutable asked = sequences.None
-
-        if wanted then
-            for group in shared.Own[family] do
-                asked <- sequences.Union(asked, store.Whole group)
 
         for move in shared.Families[family] do
-            let struct (found, by) = outcomes move vector
+            let struct (found, reads) = outcomes move vector
+            caches[family].Note reads
 
-            if wanted then
-                asked <- sequences.Union(asked, by)
+            if shared.Moves[move].Kind = Trace.StepKind.Crash then
+                caches[family].Note crashed
 
             let found = resolved move found vector
 
             if not (obj.ReferenceEquals(found, nothing)) then
                 parts.Add found
 
-        // What is asked about a group that is there as a whole says nothing more.
-        if wanted then
-            for group in shared.Own[family] do
-                asked <- sequences.Without(asked, group)
+        let all =
+            if parts.Count = 1 then
+                parts[0]
+            else
+                shared.Alike.Of(union parts)
 
-        struct (union parts, asked)
+        caches[family].Add(vector, all)
+        all
 
     // The number of the oracle with one more answer, by that before and what is answered: found lately, in a table of fixed size.
     let size = if layout.Oracle < 0 then 0 else 1 <<< 16
@@ -409,27 +359,14 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
         answerNumbers[at]
 
     let successors (family: int) (vector: int[]) : Successors =
-        let memo = shared.ByFamily[family]
-
-        if not (memo.Worth trial) then
-            let struct (found, _) = evaluate family vector false
-            found
-        else
-            match memo.Find vector with
-            | null ->
-                let struct (found, asked) = evaluate family vector true
-                let found = shared.Alike.Of found
-                memo.Add(vector, asked, found)
-                found
-            | known -> known
+        match caches[family].Find vector with
+        | null -> evaluate family vector
+        | known -> known
 
     // For the state asked about last: what each family led to, and the groups that this depends on.
     let previous: int[] = Array.create layout.Width -1
     let latest: Successors[] = Array.zeroCreate shared.Families.Length
     let concerns: uint64[] = Array.zeroCreate shared.Families.Length
-
-    /// What the moves of a family lead to.
-    member _.Successors(family: int, vector: int[]) : Successors = successors family vector
 
     /// Writes what the moves of each family lead to. States that come one after the other are mostly those found from one state, and differ in few groups:
     /// what depends on none of them is what it was for the state before.
@@ -452,37 +389,42 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
             Array.Clear latest
             reraise ()
 
-    /// What one move leads to, remembered by what it tells apart; null where it can be taken in more ways than are listed at once.
-    member _.Late(move: int, vector: int[]) : Successors =
-        let recent = recent[move].Value
+    /// What the moves of several families lead to.
+    member _.Successors(families: int[], vector: int[]) : Successors =
+        match families with
+        | [||] -> nothing
+        | [| family |] -> successors family vector
+        | _ ->
+            let parts = families |> Array.map (fun family -> successors family vector)
 
-        let few (found: Outcomes) =
-            if found.All.Length > shared.AtOnce then
-                null
-            else
-                resolved move found vector
+            Successors(
+                parts |> Array.collect _.Changes,
+                parts |> Array.sumBy _.Generated,
+                parts |> Array.collect _.Fired,
+                parts |> Array.collect _.Failures
+            )
+            |> shared.Alike.Of
 
-        match recent.Find vector with
-        | null ->
-            let before = most
-            most <- shared.AtOnce
+    /// The same, or null if there are more successors than are made at once.
+    member this.Few(families: int[], vector: int[]) : Successors =
+        let before = most
+        most <- shared.AtOnce
 
+        try
             try
-                try
-                    let struct (found, _) = outcomes move vector
-                    recent.Keep found
-                    few found
-                with Crowded ->
-                    null
-            finally
-                most <- before
-        | found -> few found
+                let found = this.Successors(families, vector)
+                if this.IsCrowded found then null else found
+            with Crowded ->
+                null
+        finally
+            most <- before
 
-    /// The successors of one state that are made before any is looked at.
-    member _.AtOnce = shared.AtOnce
+    /// Includes what a family read for every result that it has given from the vector's local state.
+    member _.Footprint(family: int, vector: int[]) : Footprint =
+        shared.ByFamily[family].Footprint vector
 
     /// Whether a state has more, by what moves lead to from it.
-    member _.IsCrowded(s: Successors) =
+    member _.IsCrowded(s: Successors) : bool =
         s.Generated + s.Failures.Length > shared.AtOnce
 
     /// Ends what takes long where somebody interrupted it, by `Interrupted`.

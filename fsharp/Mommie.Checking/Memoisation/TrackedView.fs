@@ -13,6 +13,7 @@ open Mommie.Checking.Encoding.Tables
 open Mommie.Checking.Encoding.ReadKeys
 open Mommie.Checking.Memoisation.ReadSequences
 open Mommie.Checking.Memoisation.Memo
+open Mommie.Checking.Memoisation.Footprint
 
 /// Of questions with fields that are asked about one group's statements of a type, at most so many; beyond them the question is
 /// about all fields.
@@ -34,6 +35,10 @@ type Truth private (value: bool) =
 type MemoisedCondition(id: int, interners: Interner[], news: NewReads) =
     inherit ReadKey(id)
     let memo = Memo<Truth>(interners, news)
+
+    // `Inner`, and the count of new reads for which it holds.
+    let mutable inner: ReadKey[] * int = [||], -1
+
     override _.Group = -1
     override _.Whole = false
 
@@ -42,7 +47,16 @@ type MemoisedCondition(id: int, interners: Interner[], news: NewReads) =
         | null -> -1
         | t -> if t.Value then 1 else 0
 
-    override _.Inner = memo.Questions |> Array.collect _.Inner |> Array.distinct
+    override _.Inner =
+        let count = news.Count
+
+        match Volatile.Read(&inner) with
+        | reads, known when known = count -> reads
+        | _ ->
+            let reads = memo.Questions |> Array.collect _.Inner |> Array.distinct
+            Volatile.Write(&inner, (reads, count))
+            reads
+
     override _.Forget() = memo.Forget()
     member _.Memo = memo
 
@@ -70,11 +84,13 @@ type Store(layout: Layout) =
 
     let wholes =
         groups
-        |> Array.map (fun g -> sequences.Of(List [ make (fun id -> WholeGroup(id, g.Index)) :> ReadKey ]))
+        |> Array.map (fun g -> make (fun id -> WholeGroup(id, g.Index)) :> ReadKey)
 
     // By what is asked. Values are keys that compare well.
     let others = ConcurrentDictionary<Value, Part>()
-    let knowing = ConcurrentDictionary<struct (Inquiry * Value), MemoisedCondition>()
+    let inquiries = ConcurrentDictionary<Inquiry, Value>()
+    let compiledInquiries = ConcurrentDictionary<Inquiry, Value>(HashIdentity.Reference)
+    let knowing = ConcurrentDictionary<Value, MemoisedCondition>()
     let special = ConcurrentDictionary<Value, int ref>()
     let answers = ConcurrentDictionary<Value, int>()
 
@@ -82,6 +98,14 @@ type Store(layout: Layout) =
         match others.TryGetValue key with
         | true, q -> q
         | _ -> lock others (fun () -> others.GetOrAdd(key, (fun _ -> part group (compute ()))))
+
+    // Each thread compiles its own copy of an inquiry, and comparing copies is slow.
+    let inquiryId (inquiry: Inquiry) : Value =
+        match compiledInquiries.TryGetValue inquiry with
+        | true, id -> id
+        | _ ->
+            lock inquiries (fun () ->
+                compiledInquiries.GetOrAdd(inquiry, inquiries.GetOrAdd(inquiry, ofInt (int64 inquiries.Count))))
 
     let keyOf kind group slot (principal: Value) (fields: struct (int * Value)[]) =
         let plain = [| ofInt kind; ofInt (int64 group); ofInt (int64 slot); principal |]
@@ -107,11 +131,13 @@ type Store(layout: Layout) =
     member _.Interner(group: int) : Interner = interners[group]
     member _.Interners: Interner[] = interners
 
-    /// What steps (and what nodes know) ask for the first time.
+    /// Counts what memoised conditions read for the first time.
     member _.NewReads = news
 
     /// What evaluations have asked.
     member _.Sequences: Sequences = sequences
+
+    member val Footprints: Footprints = Footprints(wholes, defaultLimits)
 
     /// The number of questions asked so far.
     member _.Questions = made.Count
@@ -120,7 +146,7 @@ type Store(layout: Layout) =
     member _.Component(group: int, slot: int) : Part = components[group].[slot]
 
     /// Everything about a group.
-    member _.Whole(group: int) : Sequence = wholes[group]
+    member _.Whole(group: int) : ReadKey = wholes[group]
 
     /// The statements at a place that the group's principal has published, that can come to the principal and (at least) those that have
     /// the fields.
@@ -153,9 +179,14 @@ type Store(layout: Layout) =
         ask (tuple [| ofInt 2L; ofInt (int64 g.Index); ofInt (int64 slot); statement |]) g.Index (fun () value ->
             ofBool (contains value[slot] statement))
 
+    /// Whether a component is not absent.
+    member _.IsPresent(group: int, slot: int) : Part =
+        ask (tuple [| ofInt 4L; ofInt (int64 group); ofInt (int64 slot) |]) group (fun () value ->
+            ofBool (not (isAbsent value[slot])))
+
     /// Whether a node knows something.
     member _.Known(inquiry: Inquiry, node: Value, values: Value[]) : MemoisedCondition =
-        let key = struct (inquiry, tuple (Array.append [| node |] values))
+        let key = tuple (Array.append [| inquiryId inquiry; node |] values)
 
         match knowing.TryGetValue key with
         | true, q -> q
@@ -306,6 +337,10 @@ type Tracked
                 invalidOp "a component that is not written as a whole"
 
             places.Add(struct (place, v))
+
+    override _.IsPresent(place) =
+        not (isAbsent (written places place))
+        || isTrue (ask (store.IsPresent(layout.GroupOf place, layout.SlotOf place)))
 
     override _.Visible(place, principal, sought) =
         let issuer (g: Group) =

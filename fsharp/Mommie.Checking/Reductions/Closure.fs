@@ -11,8 +11,7 @@ open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Firing
 open Mommie.Checking
 open Mommie.Checking.Encoding.Layout
-open Mommie.Checking.Memoisation.Projection
-open Mommie.Checking.Memoisation.DirectMappedCache
+open Mommie.Checking.Memoisation.LocalCache
 open Mommie.Checking.Memoisation.TrackedView
 open Mommie.Checking.Memoisation.Outcome
 open Mommie.Checking.Memoisation.Successors
@@ -33,7 +32,8 @@ type Closure
         edges: struct (int * int * int)[],
         fired: struct (int * int)[],
         blamed: int[],
-        last: int
+        last: int,
+        hash: int
     ) =
     /// the principal, by index in `SharedClosures.Owners`
     member _.Owner = owner
@@ -41,8 +41,8 @@ type Closure
     member _.Group = group
     /// the numbers of the local states, that of the state itself first
     member _.States = states
-    /// the same, where there are several
-    member val Choices = (if states.Length > 1 then Choices states else null)
+    /// a hash of its states and edges
+    member _.Hash = hash
     /// from, to, by which late move
     member _.Edges = edges
     /// by move, how many firings there are
@@ -71,11 +71,9 @@ type Owner =
         /// the families of the moves that are not late
         Main: int[]
         /// the families of the late ones, of one move each
-        Late: int[]
-        /// what the moves that are not late tell apart
-        ReadByMain: CurrentProjection
-        /// what the late moves tell apart
-        ReadByLate: CurrentProjection
+        Late: int[][]
+        /// its closures
+        Cache: SharedCache<Closure>
         /// by late move: how its firings look at the slots of the group
         Touches: Dictionary<int, Deferrable.Touch[]>
         /// the slots that are histories of EXTERN calls
@@ -120,9 +118,8 @@ type SharedClosures(store: Store, shared: SharedSuccessors, late: Set<Deferrable
             {
                 Group = g
                 Main = main
-                Late = late
-                ReadByMain = shared.Together(main |> Array.collect (fun f -> shared.Families[f]))
-                ReadByLate = shared.Together(late |> Array.collect (fun f -> shared.Families[f]))
+                Late = late |> Array.map Array.singleton
+                Cache = SharedCache(store.Footprints, group, layout.Width)
                 Touches = touches
                 Histories =
                     world.Instances
@@ -138,13 +135,10 @@ type SharedClosures(store: Store, shared: SharedSuccessors, late: Set<Deferrable
     member _.Moves = moves
     member _.Owners: Owner[] = owners
 
-    /// Whether an owner's late moves have written its own group alone.
-    member _.WriteOwn(o: Owner) : bool =
-        let g = o.Group.Index
-
-        g < 63
-        && o.Late
-           |> Array.forall (fun f -> shared.Written shared.Families[f].[0] &&& ~~~(1UL <<< g) = 0UL)
+    /// Drops the cached closures.
+    member _.Forget() =
+        for o in owners do
+            o.Cache.Forget()
 
     member _.IsLate(move: int) = isLate moves[move]
 
@@ -209,8 +203,11 @@ type ClosureFinder(shared: SharedClosures, generator: SuccessorGenerator) =
                 else
                     -1
 
-    // Fills the lists with the tail from the vector.
-    let explore (o: Owner) (vector: int[]) =
+    let caches: LocalCache<Closure>[] =
+        shared.Owners |> Array.map (fun o -> LocalCache(o.Cache, store.NewReads))
+
+    // Fills the lists with the tail from the vector, and notes in the cache what it read.
+    let explore (o: Owner) (cache: LocalCache<Closure>) (vector: int[]) =
         let g = o.Group.Index
         Array.Copy(vector, work, vector.Length)
         states.Clear()
@@ -224,8 +221,9 @@ type ClosureFinder(shared: SharedClosures, generator: SuccessorGenerator) =
             work[g] <- states[next]
 
             for family in o.Late do
-                let move = shared.MoveOf family
-                let s = generator.Late(move, work)
+                let move = shared.MoveOf family[0]
+                let s = generator.Few(family, work)
+                cache.Note(generator.Footprint(family[0], work))
 
                 if isNull s then
                     blamed.Add move
@@ -269,7 +267,7 @@ type ClosureFinder(shared: SharedClosures, generator: SuccessorGenerator) =
 
     let find (owner: int) (vector: int[]) : Closure =
         let o = shared.Owners[owner]
-        explore o vector
+        explore o caches[owner] vector
         let mutable hash = HashCode()
         hash.Add owner
 
@@ -293,7 +291,8 @@ type ClosureFinder(shared: SharedClosures, generator: SuccessorGenerator) =
                     edges.ToArray(),
                     fired.ToArray(),
                     blamed.ToArray(),
-                    (if blamed.Count > 0 then -1 else last o)
+                    (if blamed.Count > 0 then -1 else last o),
+                    hash
                 )
 
             if blamed.Count = 0 then
@@ -304,22 +303,19 @@ type ClosureFinder(shared: SharedClosures, generator: SuccessorGenerator) =
 
             tail
 
-    let recent =
-        shared.Owners
-        |> Array.map (fun o -> DirectMapped<Closure>(store.Layout.Width, o.Group.Index, o.ReadByLate))
-
     /// The tail of an owner, by index, from the vector: the others stay as they are in it.
     member _.Closure(owner: int, vector: int[]) : Closure =
-        match recent[owner].Find vector with
+        match caches[owner].Find vector with
         | null ->
             let tail = find owner vector
 
-            if shared.WriteOwn shared.Owners[owner] then
-                recent[owner].Keep tail
+            // A move with too many successors was abandoned, so its reads are unknown.
+            if tail.Blamed.Length = 0 then
+                caches[owner].Add(vector, tail)
 
             tail
         | tail -> tail
 
-    /// Whether an owner's tail may depend on which of two numbers a group has.
+    /// Whether the closures found so far from an owner's local state in the vector may depend on which of two numbers a group has.
     member _.Distinguishes(owner: int, group: int, a: int, b: int, vector: int[]) : bool =
-        recent[owner].Distinguishes(group, a, b, vector)
+        shared.Owners[owner].Cache.Footprint(vector).Distinguishes(group, a, b)

@@ -18,6 +18,9 @@ type private Without(view: View, publisher: Value, others: Value, hidden: int ->
         with get place = if hidden place then absent else view[place]
         and set _ _ = invalidOp "only looked at"
 
+    override _.IsPresent(place) =
+        not (hidden place) && view.IsPresent place
+
     override _.Records(place, sought) =
         view.Records(
             place,

@@ -17,10 +17,12 @@ open Mommie.Core.Semantics.Evaluate
 open Mommie.Core.Semantics.Start
 open Mommie.Checking
 open Mommie.Checking.Reductions
+open Mommie.Checking.Memoisation
 open Mommie.Checking.Encoding.Layout
 open Mommie.Checking.Encoding.ReadKeys
 open Mommie.Checking.Memoisation.Projection
 open Mommie.Checking.Memoisation.Memo
+open Mommie.Checking.Memoisation.LocalCache
 open Mommie.Checking.Memoisation.DirectMappedCache
 open Mommie.Checking.Memoisation.TrackedView
 
@@ -85,6 +87,20 @@ let private few = 8
 /// A part is not looked at in more states than these at once.
 let private mostTogether = 100_000L
 
+/// The `changed` groups (as bits) in which a projection distinguishes two vectors. The last bit stands for several groups, and is kept.
+let private distinguished (projection: Projection) (parent: int[]) (next: int[]) (changed: uint64) : uint64 =
+    let mutable rest = changed &&& ~~~(1UL <<< 63)
+    let mutable result = changed
+
+    while rest <> 0UL do
+        let g = Numerics.BitOperations.TrailingZeroCount rest
+        rest <- rest &&& (rest - 1UL)
+
+        if not (projection.Distinguishes(g, parent[g], next[g])) then
+            result <- result &&& ~~~(1UL <<< g)
+
+    result
+
 /// What evaluating a part gave.
 [<AllowNullLiteral; Sealed>]
 type Verdict(truth: StateConditions.Truth) =
@@ -107,7 +123,7 @@ type SharedPart(store: Store, news: NewReads) =
         if not (isNull known) && obj.ReferenceEquals(known.Questions, questions) then
             known
         else
-            let found = Projection(questions, store.Interners)
+            let found = Projection(questions, store.Layout.Width)
             Volatile.Write(&told, found)
             found
 
@@ -130,7 +146,7 @@ type SharedConditions(store: Store, invariants: int[], bounds: int, repeated: Va
     // What parts tell apart. What nodes know is asked about, too.
     let lately (parts: SharedPart[]) =
         CurrentProjection(
-            store.Interners,
+            store.Layout.Width,
             (fun () -> news.Count + store.NewReads.Count),
             (fun () -> parts |> Seq.collect _.Memo.Questions)
         )
@@ -139,11 +155,13 @@ type SharedConditions(store: Store, invariants: int[], bounds: int, repeated: Va
     member _.Bounds: SharedPart[] = bounds
     member _.Repeated: SharedPart[] = repeating
 
-    /// What invariants and BOUND tell apart together.
-    member val Together = lately (Array.append invariants bounds)
+    member val ReadByInvariants: CurrentProjection = lately invariants
+    member val ReadByBound: CurrentProjection = lately bounds
 
-    /// What each of `Repeated` tells apart.
-    member val CurrentProjection = repeating |> Array.map (fun part -> lately [| part |])
+    /// For each of `Repeated`, by the local state of the principal that it is about.
+    member val RepeatedCaches: SharedCache<Verdict>[] =
+        repeated
+        |> Array.map (fun p -> SharedCache(store.Footprints, store.Layout.OwnerOf p, store.Layout.Width))
 
     /// The groups of those whose publishing they are about.
     member val Repeating = repeated |> Array.map store.Layout.OwnerOf
@@ -153,6 +171,9 @@ type SharedConditions(store: Store, invariants: int[], bounds: int, repeated: Va
     member this.Forget() =
         for p in Array.concat [ this.Invariants; this.Bounds; this.Repeated ] do
             p.Memo.Forget()
+
+        for cache in this.RepeatedCaches do
+            cache.Forget()
 
 /// How many parts each invariant and BOUND have, and whom those about what liars can repeat are about.
 let sizes (started: Started) (choice: Placements.Choice option) : int[] * int * Value[] =
@@ -204,15 +225,20 @@ type InvariantEvaluator(shared: SharedConditions, started: Started, choice: Plac
             |> Array.map (fun r view -> StateConditions.truth (fun () -> r view))
         | None -> [||]
 
-    // A part's truth, looked up where it is known.
-    let look (part: SharedPart) (vector: int[]) (evaluate: View.View -> StateConditions.Truth) : Verdict =
-        match part.Memo.Find vector with
-        | null ->
+    // A part's truth, looked up where it is known, and what it read.
+    let recall (part: SharedPart) (vector: int[]) evaluate : struct (Verdict * ReadSequences.Sequence) =
+        match part.Memo.Recall vector with
+        | struct (null, _) ->
             notes.Clear()
-            let verdict = Verdict(evaluate (Tracked(store, notes, vector)))
-            part.Memo.Add(vector, store.Sequences.Of notes.Asked, verdict)
-            verdict
-        | verdict -> verdict
+            let verdict = Verdict(evaluate (Tracked(store, notes, vector) :> View.View))
+            let reads = store.Sequences.Of notes.Asked
+            part.Memo.Add(vector, reads, verdict)
+            struct (verdict, reads)
+        | known -> known
+
+    let look (part: SharedPart) (vector: int[]) (evaluate: View.View -> StateConditions.Truth) : Verdict =
+        let struct (verdict, _) = recall part vector evaluate
+        verdict
 
     let bit g = 1UL <<< min g 63
 
@@ -227,7 +253,7 @@ type InvariantEvaluator(shared: SharedConditions, started: Started, choice: Plac
     let mutable classes: int[] = Array.zeroCreate 16
 
     // The first number of each class that a part tells apart among the numbers, as the choices at a place of the product.
-    let choose (place: int) (told: Projection) (group: int) (numbers: int[]) (vector: int[]) =
+    let choose (place: int) (told: Projection) (group: int) (numbers: int[]) =
         if numbers.Length > choices[place].Length then
             choices[place] <- Array.zeroCreate numbers.Length
 
@@ -237,7 +263,7 @@ type InvariantEvaluator(shared: SharedConditions, started: Started, choice: Plac
         let mutable count = 0
 
         for n in numbers do
-            let c = told.Class(group, n, vector)
+            let c = told.Class(group, n)
             let mutable i = 0
 
             while i < count && classes[i] <> c do
@@ -272,7 +298,7 @@ type InvariantEvaluator(shared: SharedConditions, started: Started, choice: Plac
 
             for g in 0 .. tails.Length - 1 do
                 if not (isNull tails[g]) && (part.Memo.Groups &&& bit g) <> 0UL then
-                    choose count told g tails[g].Numbers vector
+                    choose count told g tails[g].Numbers
 
                     if sizes[count] > 1 then
                         size <- min (size * int64 sizes[count]) (mostTogether + 1L)
@@ -306,21 +332,21 @@ type InvariantEvaluator(shared: SharedConditions, started: Started, choice: Plac
         result
 
     // For which states it was found that all invariants are true.
-    let fine = DirectMapped<Truth>(store.Layout.Width, -1, shared.Together)
+    let fine = DirectMapped<Truth>(store.Layout.Width, shared.ReadByInvariants)
 
-    // For which products of numbers of each group it was found that all invariants are true in all of them, and that BOUND says the same in all of them.
-    let among = DirectMapped<Truth>(store.Layout.Width, -1, shared.Together)
+    // For which products of numbers of each group it was found that all invariants are true in all of them.
+    let among = DirectMapped<Truth>(store.Layout.Width, shared.ReadByInvariants)
 
-    // The same of each part about what liars can repeat: they ask for much.
-    let recent =
-        shared.CurrentProjection
-        |> Array.map (fun lately -> DirectMapped<Verdict>(store.Layout.Width, -1, lately))
+    let repeatedCaches: LocalCache<Verdict>[] =
+        shared.RepeatedCaches
+        |> Array.map (fun cache -> LocalCache(cache, store.NewReads))
 
     let repeatable (k: int) (vector: int[]) : bool =
-        match recent[k].Find vector with
+        match repeatedCaches[k].Find vector with
         | null ->
-            let verdict = look shared.Repeated[k] vector repeated[k]
-            recent[k].Keep verdict
+            let struct (verdict, reads) = recall shared.Repeated[k] vector repeated[k]
+            repeatedCaches[k].Note reads
+            repeatedCaches[k].Add(vector, verdict)
             verdict.Holds
         | verdict -> verdict.Holds
 
@@ -354,6 +380,18 @@ type InvariantEvaluator(shared: SharedConditions, started: Started, choice: Plac
 
                 part.Concerns groups && (look part vector bounds[k]).Truth.IsFalse && stays k)
             (seq { 0 .. bounds.Length - 1 })
+
+    // Whether BOUND may distinguish the states of some tail.
+    let boundVaries (tails: Choices[]) : bool =
+        let projection = shared.ReadByBound.Current
+        let mutable varies = false
+
+        for g in 0 .. tails.Length - 1 do
+            if not (isNull tails[g]) then
+                for number in tails[g].Numbers do
+                    varies <- varies || projection.Distinguishes(g, number, tails[g].Numbers[0])
+
+        varies
 
     // All true: only those parts are looked at that read one of the changed groups (as bits).
     let all (parts: SharedPart[]) (evaluate: (View.View -> StateConditions.Truth)[]) (vector: int[]) (changed: uint64) =
@@ -397,30 +435,43 @@ type InvariantEvaluator(shared: SharedConditions, started: Started, choice: Plac
     /// Whether in every vector of the product of the tails all invariants are true and BOUND says what it says of the vector itself. It is known to be within BOUND, with
     /// all invariants true.
     member _.QuietAmong(vector: int[], tails: Choices[]) : bool =
-        match among.FindAmong(vector, tails) with
-        | null ->
-            let mutable ok = true
+        let hold =
+            match among.FindAmong(vector, tails) with
+            | null ->
+                let mutable ok = true
 
-            for k in 0 .. invariants.Length - 1 do
-                ok <- ok && saysTheSame shared.Invariants[k] invariants[k] vector tails
+                for k in 0 .. invariants.Length - 1 do
+                    ok <- ok && saysTheSame shared.Invariants[k] invariants[k] vector tails
 
-            ok <- ok && sameBound vector tails UInt64.MaxValue
-            among.Keep(Truth.Of ok)
-            ok
-        | known -> known.Value
+                among.Keep(Truth.Of ok)
+                ok
+            | known -> known.Value
 
-    /// Whether BOUND says of the vector with another number of a group what it says of the vector itself, as far as can be told without evaluating it.
-    member _.SameBound(vector: int[], group: int, number: int) : bool =
-        let mutable same = true
+        hold && (not (boundVaries tails) || sameBound vector tails UInt64.MaxValue)
 
-        for p in shared.Bounds do
-            if same && p.Concerns(bit group) then
-                same <-
-                    p.Memo.Evaluations > 0
-                    && (let told = p.Projection
-                        told.Class(group, number, vector) = told.Class(group, vector[group], vector))
+    /// Whether BOUND may distinguish two numbers of a group, in a state for which it has been evaluated with one of them.
+    member _.BoundDistinguishes(group: int, a: int, b: int) : bool =
+        shared.ReadByBound.Current.Distinguishes(group, a, b)
 
-        same
+    /// The `changed` groups in which BOUND may distinguish a successor from its parent.
+    member _.ChangedForBound(parent: int[], next: int[], changed: uint64) : uint64 =
+        distinguished shared.ReadByBound.Current parent next changed
+
+    /// The same for the invariants.
+    member _.ChangedForInvariants(parent: int[], next: int[], changed: uint64) : uint64 =
+        distinguished shared.ReadByInvariants.Current parent next changed
+
+    /// A sufficient condition for `AllHoldOutside`: BOUND constrains the group on its own, and the invariants cannot distinguish `number` from one
+    /// of the `covered` states of its closure.
+    member _.IsCovered(group: int, number: int, covered: int[]) : bool =
+        let projection = shared.ReadByInvariants.Current
+        let wanted = projection.Class(group, number)
+        let mutable i = 0
+
+        while i < covered.Length && projection.Class(group, covered[i]) <> wanted do
+            i <- i + 1
+
+        i < covered.Length && boundsAlone group
 
     /// Whether what is so in the product of the tails is so one step further, outside BOUND, too: with another number of one group, whose own tail does
     /// not count then. `QuietAmong` is known to be true of the vector.
@@ -430,7 +481,7 @@ type InvariantEvaluator(shared: SharedConditions, started: Started, choice: Plac
         vector[group] <- number
         tails[group] <- null
 
-        let ok =
+        let mutable ok =
             match among.FindAmong(vector, tails) with
             | null ->
                 let mutable ok = true
@@ -443,15 +494,15 @@ type InvariantEvaluator(shared: SharedConditions, started: Started, choice: Plac
                             (look part vector invariants[k]).Holds
                             && saysTheSame part invariants[k] vector tails
 
-                if ok && not (boundsAlone group) then
-                    for k in 0 .. bounds.Length - 1 do
-                        look shared.Bounds[k] vector bounds[k] |> ignore
-
-                    ok <- sameBound vector tails (bit group)
-
                 among.Keep(Truth.Of ok)
                 ok
             | known -> known.Value
+
+        if ok && not (boundsAlone group) then
+            for k in 0 .. bounds.Length - 1 do
+                look shared.Bounds[k] vector bounds[k] |> ignore
+
+            ok <- sameBound vector tails (bit group)
 
         vector[group] <- here
         tails[group] <- own
@@ -473,24 +524,12 @@ type InvariantEvaluator(shared: SharedConditions, started: Started, choice: Plac
         let mutable ok = true
 
         for k in 0 .. repeated.Length - 1 do
-            let part = shared.Repeated[k]
+            if shared.Repeating[k] = group then
+                for i in 1 .. numbers.Length - 1 do
+                    vector[group] <- numbers[i]
+                    ok <- ok && repeatable k vector
 
-            if ok && shared.Repeating[k] = group then
-                let mutable again = true
-
-                while ok && again do
-                    let told = part.Projection
-                    choose 0 told group numbers vector
-                    let count = sizes[0]
-
-                    for i in 1 .. count - 1 do
-                        if ok then
-                            vector[group] <- choices[0].[i]
-                            ok <- repeatable k vector
-
-                    vector[group] <- here
-                    again <- not (obj.ReferenceEquals(told.Questions, part.Memo.Questions))
-
+        vector[group] <- here
         ok
 
     /// Whether there is a BOUND.

@@ -17,6 +17,7 @@ open Mommie.Checking.Memoisation.Outcome
 open Mommie.Checking.Memoisation.Successors
 open Mommie.Checking.Memoisation.Projection
 open Mommie.Checking.Reductions.Closure
+open Mommie.Checking.Reductions.Commutation
 open Mommie.Checking.Reductions.Deferral
 open Mommie.Checking.Search.Invariants
 open Mommie.Checking.Search.Visited
@@ -136,6 +137,7 @@ type Common(request: Request) =
     /// Drops what can be evaluated again.
     member this.Forget() =
         this.Moves.Forget()
+        this.Closures |> Option.iter _.Forget()
         this.Conditions.Forget()
         store.Forget()
 
@@ -192,6 +194,25 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
         if fault |> Option.forall (fun f -> rank candidate < rank f) then
             fault <- Some { candidate with Vector = Array.copy v }
 
+    // Whether all invariants hold in an initial state (`changed` has all bits) or in a successor of `vector`.
+    let allHold (v: int[]) (changed: uint64) : bool =
+        if changed = UInt64.MaxValue then
+            evaluator.AllHold(v, changed)
+        else
+            let changed = evaluator.ChangedForInvariants(vector, v, changed)
+            changed = 0UL || evaluator.AllHold(v, changed)
+
+    // The same for BOUND.
+    let within (v: int[]) (changed: uint64) : StateConditions.Truth =
+        if not evaluator.Bounded then
+            StateConditions.Truth.True
+        elif changed = UInt64.MaxValue then
+            evaluator.Within(v, changed)
+        else
+            match evaluator.ChangedForBound(vector, v, changed) with
+            | 0UL -> StateConditions.Truth.True
+            | changed -> evaluator.Within(v, changed)
+
     // A state within BOUND that was not seen before. Of those that exchanges take to each other the representative is kept (`which` takes
     // this one to it): its conditions are evaluated whole, for its successors look at what changes alone.
     let keep (v: int[]) which fingerprint parent depth changed =
@@ -208,7 +229,7 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
             | Some counted -> counted.Add(fingerprintOf (symmetry.CanonicalCounted v), 0UL, depth)
             | None -> true
 
-        if not (evaluator.AllHold(v, changed)) then
+        if not (allHold v changed) then
             found FaultKind.Inside v fingerprint parent
 
         if common.Request.Choice.IsSome && not (evaluator.Repeatable(v, changed)) then
@@ -227,71 +248,73 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
                 common.Stop(sprintf "the limit of %d states was reached" most)
             | _ -> ()
 
-    let byGroup (tails: Closure[]) =
-        let states: Choices[] = Array.zeroCreate width
-
-        for t in tails do
-            states[t.Group] <- t.Choices
-
-        states
+    // By group: the states of its closure, or null if there is only one.
+    let choices: Choices[] = Array.zeroCreate width
 
     // Whether what follows by late firings alone is as it must be: no condition says otherwise of it than of the state itself.
-    let quiet (v: int[]) (tails: Closure[]) (states: Choices[]) =
-        evaluator.QuietAmong(v, states)
-        && (common.Request.Choice.IsNone
-            || tails
-               |> Array.forall (fun t -> isNull t.Choices || evaluator.RepeatableWith(v, t.Group, t.States)))
+    let quiet (v: int[]) (tails: Analysis[]) =
+        let mutable quiet = evaluator.QuietAmong(v, choices)
+
+        if common.Request.Choice.IsSome then
+            for t in tails do
+                if quiet && not (isNull t.Choices) then
+                    quiet <- evaluator.RepeatableWith(v, t.Closure.Group, t.Closure.States)
+
+        quiet
 
     // The same of what is outside BOUND one step further.
-    let quietOutside (v: int[]) (tails: Closure[]) (main: Successors[][]) (states: Choices[]) =
+    let quietOutside (v: int[]) (t: Analysis) =
+        let g = t.Closure.Group
+        let own = v[g]
         let mutable quiet = true
 
-        let look g h =
-            if not (evaluator.SameBound(v, g, h)) then
-                let own = v[g]
-                v[g] <- h
-                let truth = evaluator.Within(v, 1UL <<< min g 63)
-                v[g] <- own
+        // The latest local state for which BOUND was evaluated, and the result.
+        let mutable evaluated = own
+        let mutable truth = StateConditions.Truth.True
+
+        for h in t.Targets do
+            if quiet && evaluator.BoundDistinguishes(g, own, h) then
+                if evaluator.BoundDistinguishes(g, evaluated, h) then
+                    v[g] <- h
+                    truth <- evaluator.Within(v, 1UL <<< min g 63)
+                    v[g] <- own
+                    evaluated <- h
 
                 match truth with
                 | StateConditions.Truth.True -> ()
                 | StateConditions.Truth.NoValue _ -> quiet <- false
-                | StateConditions.Truth.False -> quiet <- evaluator.AllHoldOutside(v, states, g, h)
-
-        if evaluator.Bounded then
-            for t in tails do
-                for s in main[t.Owner] do
-                    for c in s.Changes do
-                        if quiet then
-                            look t.Group c.Numbers[0]
+                | StateConditions.Truth.False ->
+                    quiet <-
+                        evaluator.IsCovered(g, h, t.Closure.States)
+                        || evaluator.AllHoldOutside(v, choices, g, h)
 
         quiet
 
+    let canonical (v: int[]) (sum: uint64) : struct (uint64 * int) =
+        if symmetry.Any then
+            symmetry.Canonical(v, sum)
+        else
+            struct (sum, -1)
+
     // A successor or an initial state: checked, and kept where it is new.
     let reach (v: int[]) sum parent depth changed =
-        let struct (canonical, which) =
-            if symmetry.Any then
-                symmetry.Canonical(v, sum)
-            else
-                struct (sum, -1)
+        let report (kind: FaultKind) =
+            let struct (least, _) = canonical v sum
+            found kind v (fingerprintOf least) parent
 
-        let fingerprint = fingerprintOf canonical
+        match within v changed with
+        | StateConditions.Truth.True ->
+            let struct (least, which) = canonical v sum
+            let fingerprint = fingerprintOf least
 
-        // Most are known; BOUND is looked at for the others.
-        if not evaluator.Bounded then
             if visited.Add(fingerprint, parent, depth) then
                 keep v which fingerprint parent depth changed
-        elif not (visited.Touch(fingerprint, parent, depth)) then
-            match evaluator.Within(v, changed) with
-            | StateConditions.Truth.True ->
-                if visited.Add(fingerprint, parent, depth) then
-                    keep v which fingerprint parent depth changed
-            | StateConditions.Truth.False ->
-                cut <- true
+        | StateConditions.Truth.False ->
+            cut <- true
 
-                if not (evaluator.AllHold(v, changed)) then
-                    found FaultKind.Outside v fingerprint parent
-            | StateConditions.Truth.NoValue failure -> found (FaultKind.Bound failure) v fingerprint parent
+            if not (allHold v changed) then
+                report FaultKind.Outside
+        | StateConditions.Truth.NoValue failure -> report (FaultKind.Bound failure)
 
     // The successors of the state in `vector`, of which `sum` is the sum of the shares.
     let follow (sum: uint64) (depth: int) (change: Change) =
@@ -382,19 +405,22 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
             for t in here do
                 Array.iter count t.Fired
         | Ahead.Blamed names -> common.Blame names
-        | Ahead.Closures(tails, after, early) ->
+        | Ahead.Closures(tails, early) ->
             for t in tails do
-                Array.iter count t.Fired
+                choices[t.Closure.Group] <- t.Choices
 
-                for i in 1 .. t.States.Length - 1 do
-                    Array.iter count after[t.Owner].[i].Fired
+                for firings in t.Fired do
+                    count firings
 
             for change in early do
                 follow sum depth change
 
-            let states = byGroup tails
-
-            if not (quiet vector tails states && quietOutside vector tails after states) then
+            if
+                not (
+                    quiet vector tails
+                    && (not evaluator.Bounded || Array.forall (quietOutside vector) tails)
+                )
+            then
                 common.Blame common.Request.Late
 
     /// An initial state.

@@ -77,7 +77,7 @@ let private search
 
             match tailer.Of(vector, here, main) with
             | Deferral.Ahead.Nothing -> here, main |> Array.map Array.singleton
-            | Deferral.Ahead.Closures(tails, after, _) -> tails, after
+            | Deferral.Ahead.Closures(tails, _) -> tails |> Array.map _.Closure, tails |> Array.map _.Steps
             | Deferral.Ahead.Blamed names -> failtestf "%A is blamed afterwards" names
 
         let tailer =

@@ -10,6 +10,8 @@ open Mommie.Checking.Memoisation
 open Mommie.Checking.Encoding.ReadKeys
 open Mommie.Checking.Memoisation.Projection
 open Mommie.Checking.Memoisation.DirectMappedCache
+open Mommie.Checking.Memoisation.Footprint
+open Mommie.Checking.Memoisation.LocalCache
 open Mommie.Checking.Memoisation.TrackedView
 open Mommie.Checking.Tests.Programs
 
@@ -20,19 +22,26 @@ type private Function(store: Store, questions: ReadKey[], random: Random) =
 
     let asked = HashSet<ReadKey>()
 
+    let latest = List<ReadKey>()
+
     member _.Asked = asked
 
+    /// What the latest evaluation asked.
+    member _.Latest = latest
+
     member val CurrentProjection =
-        CurrentProjection(store.Interners, (fun () -> asked.Count), (fun () -> asked |> Seq.toArray |> Seq.ofArray))
+        CurrentProjection(store.Layout.Width, (fun () -> asked.Count), (fun () -> asked |> Seq.toArray |> Seq.ofArray))
 
     /// Its value as a hash of the answers.
     member _.Hash(vector: int[]) : int =
+        latest.Clear()
         let mutable hash = 17
         let mutable i = 0
 
         while i < order.Length do
             let answer = order[i].Class vector
             asked.Add order[i] |> ignore
+            latest.Add order[i]
             hash <- 31 * hash + answer
             // Every third answer leaves a question out.
             i <- i + (if answer % 3 = 2 then 2 else 1)
@@ -80,9 +89,7 @@ let tests =
                     | Some(store, vectors) when vectors.Length > 1 ->
                         let random = Random seed
                         let f = Function(store, questionsOf store, random)
-                        // Of one group the number may count instead.
-                        let own = random.Next(-1, store.Layout.Width)
-                        let recent = DirectMapped<Truth>(store.Layout.Width, own, f.CurrentProjection)
+                        let recent = DirectMapped<Truth>(store.Layout.Width, f.CurrentProjection)
 
                         for _ in 1..6000 do
                             // Any number may go with any.
@@ -94,16 +101,57 @@ let tests =
                             | known ->
                                 hits <- hits + 1
                                 Expect.equal known.Value (f.Value vector).Value $"seed {seed}"
-
-                            let g = random.Next store.Layout.Width
-                            let other = Array.copy vector
-                            other[g] <- vectors[random.Next vectors.Length].[g]
-
-                            if not (recent.Distinguishes(g, vector[g], other[g], vector)) then
-                                Expect.equal (f.Hash other) (f.Hash vector) $"seed {seed}: not told apart"
                     | _ -> ()
 
                 Expect.isGreaterThan hits 10_000 "something is remembered"
+            }
+
+            test "of functions of a local state, whose footprints grow and exceed their limits" {
+                let mutable hits = 0
+
+                for seed in 1..20 do
+                    match explored seed with
+                    | Some(store, vectors) when vectors.Length > 1 ->
+                        let random = Random seed
+                        let width = store.Layout.Width
+                        let f = Function(store, questionsOf store, random)
+                        let own = random.Next(-1, width)
+
+                        let limits =
+                            {
+                                Partitions = random.Next(1, 9)
+                                Reads = random.Next(1, 6)
+                                Values = random.Next 60
+                            }
+
+                        let footprints = Footprints(Array.init width store.Whole, limits)
+                        let shared = SharedCache<Answered>(footprints, own, width)
+                        let cache = LocalCache(shared, store.NewReads)
+
+                        for round in 1..3000 do
+                            let vector = Array.init width (fun g -> vectors[random.Next vectors.Length].[g])
+                            let wanted = [| f.Hash vector |]
+
+                            match cache.Find vector with
+                            | null ->
+                                cache.Note(store.Sequences.Of f.Latest)
+                                cache.Add(vector, Answered wanted)
+                            | known ->
+                                hits <- hits + 1
+                                Expect.equal known.Answers wanted $"seed {seed}"
+
+                            let g = random.Next width
+                            let other = Array.copy vector
+                            other[g] <- vectors[random.Next vectors.Length].[g]
+
+                            if not (shared.Footprint(vector).Distinguishes(g, vector[g], other[g])) then
+                                Expect.equal [| f.Hash other |] wanted $"seed {seed}: not distinguished"
+
+                            if round = 2000 then
+                                shared.Forget()
+                    | _ -> ()
+
+                Expect.isGreaterThan hits 5_000 "something is remembered"
             }
 
             test "where answers have few bits or many" {
@@ -168,7 +216,7 @@ let tests =
 
                         let recent =
                             functions
-                            |> Array.map (fun f -> DirectMapped<Truth>(width, -1, f.CurrentProjection))
+                            |> Array.map (fun f -> DirectMapped<Truth>(width, f.CurrentProjection))
 
                         let choices =
                             Array.init width (fun g ->

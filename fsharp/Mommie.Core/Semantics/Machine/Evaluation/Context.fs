@@ -18,6 +18,12 @@ type Used =
         Lie: bool
     }
 
+/// Memoises parts of a move for the model checker.
+type IMemoiser =
+    /// The result of `evaluate`, or of an earlier call in the same move of the same node, whose successors are then visited again. Both must
+    /// depend only on `key` and on what `evaluate` reads from the state. Calls do not nest.
+    abstract Memoised: key: Value * evaluate: (unit -> Value) -> Value
+
 /// The mutable surroundings of an evaluation. One per thread.
 [<Sealed>]
 type Context(world: World, liar: Universe.Liar) =
@@ -32,6 +38,9 @@ type Context(world: World, liar: Universe.Liar) =
 
     /// The state in which the running body began.
     member val Before: View = null with get, set
+
+    /// Set by the model checker alone, which lets matches take `Shortcuts`. The reference semantics takes none.
+    member val Memoiser: IMemoiser voption = ValueNone with get, set
 
     /// The values of the local names of the unit being evaluated, by slot.
     member val Frame: Value[] = [||] with get, set

@@ -69,9 +69,62 @@ let private looks (e: Expr) =
             | _ -> false)
         e
 
+/// Whether matching can be undefined only in what is evaluated before any statement is read.
+let private failsOnlyEarly (model: Model) (p: Pattern) : bool =
+    let own = patternBinders p |> List.map _.Name |> Set.ofList
+
+    let isEarly (e: Expr) : bool =
+        Set.isEmpty (Set.intersect own (Walk.localNames e))
+        && not (Walk.exists (fun e -> e.Node.IsIssuer) e)
+
+    let isSafe (field: FieldConstraint) : bool =
+        match field with
+        | Equals e -> isEarly e || Totality.total e
+        | other -> List.forall Totality.total (Walk.fieldExprs other)
+
+    List.forall isEarly (Walk.issuerExprs p.Issuer @ Walk.auditorExprs p.Auditor @ p.Is)
+    && List.forall isSafe p.Fields
+    && List.forall Totality.total (p.Where @ List.collect (fun (l: LieRestriction) -> l.Conditions) model.Lies)
+
+/// The shortcut for the pattern of a trigger with index `i`. There is none if the node holds statements, since matching changes what it holds.
+let private shortcut (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: int) : Shortcut =
+    let plan = compiler.World.Plan
+    let p = t.Transition.When[i]
+    let own = patternBinders p |> List.map _.Name |> Set.ofList
+
+    let isThis (step: Order.Step) : bool =
+        match step.Conjunct with
+        | Order.MatchPattern(index, _) -> index = i
+        | Order.PickMember _ -> false
+
+    let conjuncts =
+        t.Transition.Where
+        |> Option.toList
+        |> List.collect Walk.conjuncts
+        |> List.takeWhile (fun c -> Set.isEmpty (Set.intersect own (Walk.localNames c)) && not (looks c))
+
+    let last = List.last t.Steps
+
+    if not (scope.Node.Value.Tracked.IsEmpty && plan.Reductions.Contains Reduction.Lies) then
+        Shortcut.None
+    elif isThis t.Steps.Head then
+        if t.Transition.On.IsNone && (p.Issuer.IsAtLeast || p.Issuer.IsExactlyMany) then
+            Shortcut.LeadingQuorum
+        else
+            Shortcut.None
+    elif
+        isThis last
+        && List.exists (holdsNamesOf t.Transition) conjuncts
+        && failsOnlyEarly plan.Model p
+        && last.After |> List.forall (fun filter -> Totality.total filter.Value)
+    then
+        Shortcut.OnlyIf(conjuncts |> List.map (compiler.Expr scope) |> Array.ofList)
+    else
+        Shortcut.None
+
 /// What the trigger asks of a lie that matches the pattern: the conjuncts of WHERE, where the pattern is the last to be matched, as far as none can fail (a
 /// failure is told, whichever record leads to it); and which of its names nothing reads.
-let private demand (compiler: Compiler) (t: TransitionPlan) (i: int) : Demand =
+let private demand (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: int) : Demand =
     let transition = t.Transition
     let p = transition.When[i]
 
@@ -111,6 +164,7 @@ let private demand (compiler: Compiler) (t: TransitionPlan) (i: int) : Demand =
 
     {
         Guard = guard
+        Shortcut = shortcut compiler scope t i
         Unread =
             if not compiler.OneLieForAll then
                 Set.empty
@@ -186,7 +240,7 @@ let private matcher
                     else Source.Available, Use.None
 
                 let matches =
-                    Matching.compile compiler scope source useOf i later (demand compiler t i) p
+                    Matching.compile compiler scope source useOf i later (demand compiler scope t i) p
 
                 match reading, p.Binder with
                 | Reading.Held, Some b -> sought b.Name (scope.Slot b.Name) matches

@@ -203,6 +203,16 @@ let opaqueLies (world: World) (s: View) (t: string) : Value[] =
 
     result |> Seq.sort |> Array.ofSeq
 
+/// Whether an opaque value is what a READS without arguments returns before any call. That is among `opaqueLies` whatever the histories are, so a step
+/// that asks only this does not depend on them.
+let private isInitialRead (world: World) (s: View) (v: Value) : bool =
+    v.Kind = Kind.Term
+    && v.Items.Length = 1
+    && world.Plan.Answers[v.Text].IsReads
+    && Value.Same(v.Items[0], emptySeq)
+    && world.Instances
+       |> Array.exists (fun i -> i.History >= 0 && s.IsPresent i.History)
+
 /// What LIES says about a record type: a filter, and by field what of it can be used while listing.
 type Restriction =
     {
@@ -314,8 +324,9 @@ type Liar(world: World) =
             match Map.tryFind o world.Carriers with
             | Some values -> Array.exists (fun i -> Value.Same(i, v)) values
             | None ->
-                remember s ("any " + o) t (fun () -> opaqueLies world s o)
-                |> Array.exists (fun i -> Value.Same(i, v))
+                isInitialRead world s v
+                || remember s ("any " + o) t (fun () -> opaqueLies world s o)
+                   |> Array.exists (fun i -> Value.Same(i, v))
         | TRecord r
         | TPart(r, _) ->
             not (tooDeep world path r)

@@ -61,6 +61,10 @@ type View() =
     /// The component at a place; of a record type's published statements all.
     abstract Item: place: int -> Value with get, set
 
+    /// Whether a node's component is not `absent`: a coarser read than its value.
+    abstract IsPresent: place: int -> bool
+    default this.IsPresent(place) = not (isAbsent this[place])
+
     /// The published statements at a place that are sought and can come to the principal at all (`Pool.reaches`), a set.
     abstract Visible: place: int * principal: Value * sought: Sought -> Value
 

@@ -27,6 +27,15 @@ type Use =
     /// the firing adds them to `known`: one statement is chosen per use
     | Keep
 
+/// What a pattern's place in its trigger lets the model checker skip.
+[<RequireQualifiedAccess; NoEquality; NoComparison>]
+type Shortcut =
+    | None
+    /// a quorum that is matched before any name is bound
+    | LeadingQuorum
+    /// the last pattern, which no statement can make undefined: the first conjuncts of WHERE, which read none of its names
+    | OnlyIf of Code[]
+
 /// What the rest of a trigger asks of a lie that matches the pattern.
 type Demand =
     {
@@ -34,10 +43,16 @@ type Demand =
         Guard: Expr list
         /// names of the pattern that nothing reads: of the values that a lie can give them one is as good as another
         Unread: Set<string>
+        Shortcut: Shortcut
     }
 
 /// Every lie is wanted.
-let everyLie = { Guard = []; Unread = Set.empty }
+let everyLie =
+    {
+        Guard = []
+        Unread = Set.empty
+        Shortcut = Shortcut.None
+    }
 
 /// The hidden name under which a trigger pattern's univalent record is kept for deferred filters.
 let hidden (index: int) = "pattern " + string index

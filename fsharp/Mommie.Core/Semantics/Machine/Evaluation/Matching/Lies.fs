@@ -186,5 +186,9 @@ type Lies(request: Request, conditions: Conditions) =
                 // What nobody could have made up is repeated as it was said.
                 (ctx.Liar.Published(state, record, sought)
                  |> Array.exists (fun r -> not (ctx.Liar.Invents(state, record, r)) && told ctx liar r auditors next))
-                || Lying.search ctx record searched.Value liar sought.Fields shown (fun r ->
-                    told ctx liar r auditors (fun c -> next { c with Passed = true }))
+                || Shortcuts.lies
+                    request
+                    ctx
+                    (liar, sought.Fields)
+                    (Lying.search ctx record searched.Value liar sought.Fields shown)
+                    (fun r -> told ctx liar r auditors (fun c -> next { c with Passed = true }))

@@ -354,7 +354,8 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         let distinct = members |> Array.map _.Issuer |> Array.distinct |> Array.sort
 
         distinct.Length >= needed
-        && (if issuerSlot >= 0 || maps.Length > 0 || request.Use = Use.Keep then
+        && Shortcuts.firings request ctx (key, needed, members, maps) (fun () ->
+            if issuerSlot >= 0 || maps.Length > 0 || request.Use = Use.Keep then
                 choose ctx key members distinct needed next
             else
                 not (awaitsOthers ctx asked key distinct needed)
@@ -362,6 +363,7 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
 
     fun ctx next ->
         match valueOr ValueNone ctx (fun () -> ValueSome(asked ctx)) with
+        | ValueSome _ when Shortcuts.isFutile request ctx -> false
         | ValueSome asked ->
             let groups = collect ctx asked statements (lies.Liars(ctx, asked.Issuers))
             groups.Keys.Exists(fun key -> matches ctx asked groups next key)

@@ -132,5 +132,5 @@ let compile (request: Request) (issuer: Expr option) (isSet: bool) : Matcher =
 
     fun ctx next ->
         match valueOr ValueNone ctx (fun () -> ValueSome(asked ctx)) with
-        | ValueSome given -> search ctx next given
+        | ValueSome given -> not (Shortcuts.isFutile request ctx) && search ctx next given
         | ValueNone -> false
