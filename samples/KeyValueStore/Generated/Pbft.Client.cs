@@ -64,14 +64,16 @@ public sealed class ClientCore : NodeCore, IClient
         StampChanges = new(this);
         AskedChanges = new(this);
         AcceptedChanges = new(this);
+        AskedVariable = new(this, AskedChanges);
+        AcceptedVariable = new(this, AcceptedChanges);
         SubmitCalls = Take("submit", ArgumentReader.Of(formats.Op));
         RequestStatements =
             Hold(new StatementTable<Request>(this, 0, formats.Request) { IsWriteOnly = true });
         ReplyStatements =
             Hold(new StatementTable<Reply>(this, 4, formats.Reply) { SharesOwnRecords = true, CanBeSaid = CanBeSaidReply });
         ReplyByMRes = ReplyStatements.GroupBy(whole => ReplyPartMRes.Of(whole));
-        SubmitTransition = new(this, "Submit", 54);
-        AcceptTransition = new(this, "Accept", 63);
+        SubmitTransition = new(this, "Submit", 54) { HasOneInstance = true };
+        AcceptTransition = new(this, "Accept", 63) { HasOneInstance = true };
         SubmitCalls.Opened = OnSubmitCalls;
         ReplyByMRes.Opened = OnReplyByMRes;
         var state = base.DeclareState();
@@ -165,30 +167,26 @@ public sealed class ClientCore : NodeCore, IClient
     /// <inheritdoc/>
     public ValueSet<Request> Asked
     {
-        get;
-        set
-        {
-            field = value;
-            AskedChanges.Changed();
-        }
-    } = default!;
+        get => AskedVariable.Value;
+        set => AskedVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public ValueSet<(Request, Result)> Accepted
     {
-        get;
-        set
-        {
-            field = value;
-            AcceptedChanges.Changed();
-        }
-    } = default!;
+        get => AcceptedVariable.Value;
+        set => AcceptedVariable.Value = value;
+    }
 
     internal Waits StampChanges { get; }
 
     internal Waits AskedChanges { get; }
 
     internal Waits AcceptedChanges { get; }
+
+    internal SetVariable<Request> AskedVariable { get; }
+
+    internal SetVariable<(Request, Result)> AcceptedVariable { get; }
 
     internal CallQueue SubmitCalls { get; }
 
@@ -264,23 +262,17 @@ public sealed class ClientCore : NodeCore, IClient
     protected override void Save()
     {
         savedStamp = Stamp;
-        savedAsked = Asked;
-        savedAccepted = Accepted;
     }
 
     /// <inheritdoc/>
     protected override void Undo()
     {
         Stamp = savedStamp;
-        Asked = savedAsked;
-        Accepted = savedAccepted;
+        AskedVariable.Undo();
+        AcceptedVariable.Undo();
     }
 
     private long savedStamp = default!;
-
-    private ValueSet<Request> savedAsked = default!;
-
-    private ValueSet<(Request, Result)> savedAccepted = default!;
 
     private void OnSubmitCalls(PendingCall call)
     {
@@ -333,7 +325,7 @@ internal sealed class ClientSubmitMatch(ClientCore node, PendingCall call)
             node.At(57); // Pbft.mommie:57
             node.Stamp = node.Stamp + 1L;
             node.At(58); // Pbft.mommie:58
-            node.Asked = node.Asked.Add(new Request(node.Me, node.Stamp, op));
+            node.AskedVariable.Add(new Request(node.Me, node.Stamp, op));
             node.At(59); // Pbft.mommie:59
             node.RequestStatements.Publish(
                 node.Constants.R,
@@ -377,7 +369,7 @@ internal sealed class ClientAcceptMatch(ClientCore node, Group<Reply, ReplyPartM
                 return;
             }
 
-            if (!node.Asked.Contains(r.M))
+            if (!node.AskedVariable.Borrowed.Contains(r.M))
             {
                 WaitFor(node.AskedChanges);
                 return;
@@ -396,7 +388,7 @@ internal sealed class ClientAcceptMatch(ClientCore node, Group<Reply, ReplyPartM
         checked
         {
             node.At(67); // Pbft.mommie:67
-            node.Accepted = node.Accepted.Add((r.M, r.Res));
+            node.AcceptedVariable.Add((r.M, r.Res));
             node.At(68); // Pbft.mommie:68
             node.EmitDone(r.M.Op, r.Res);
         }

@@ -170,6 +170,10 @@ public sealed class ReplicaCore : NodeCore, IReplica
         AnswersChanges = new(this);
         AcceptedChanges = new(this);
         PreparedChanges = new(this);
+        LastVariable = new(this, LastChanges);
+        AnswersVariable = new(this, AnswersChanges);
+        AcceptedVariable = new(this, AcceptedChanges);
+        PreparedVariable = new(this, PreparedChanges);
         RequestStatements =
             Hold(new StatementTable<Request>(this, 0, formats.Request) { SharesOwnRecords = true, CanBeSaid = CanBeSaidRequest });
         PrePrepareStatements =
@@ -197,11 +201,11 @@ public sealed class ReplicaCore : NodeCore, IReplica
             PrePrepareStatements.IndexBy(each => (each.Record.N, each.Record.M, each.Record.V));
         NewViewStatementsByV = NewViewStatements.IndexBy(each => each.Record.V);
         ViewChangeByVByV = ViewChangeByV.IndexBy(each => each.Part.V);
-        LastBound =
+        LastVariableBound =
             new(
                 this,
-                () => this.Last,
-                each => checked(this.Last[each]),
+                this.LastVariable,
+                each => checked(this.LastVariable.Borrowed[each]),
                 (own, now) => own > now,
                 true,
                 LastChanges
@@ -215,25 +219,28 @@ public sealed class ReplicaCore : NodeCore, IReplica
                 false,
                 StableChanges
             );
-        LastBound_ =
+        LastVariableBound_ =
             new(
                 this,
-                () => this.Last,
-                each => checked(this.Last[each]),
+                this.LastVariable,
+                each => checked(this.LastVariable.Borrowed[each]),
                 (own, now) => own <= now,
                 false,
                 LastChanges
             );
         AssignTransition = new(this, "Assign", 103);
-        AcceptPrePrepareTransition = new(this, "AcceptPrePrepare", 117);
-        PreparedTransition = new(this, "Prepared", 127);
-        ExecuteTransition = new(this, "Execute", 137);
-        StabiliseTransition = new(this, "Stabilise", 153);
+        AcceptPrePrepareTransition = new(this, "AcceptPrePrepare", 117) { HasOneInstance = true };
+        PreparedTransition = new(this, "Prepared", 127) { HasOneInstance = true };
+        ExecuteTransition = new(this, "Execute", 137) { HasOneInstance = true };
+        StabiliseTransition = new(this, "Stabilise", 153) { HasOneInstance = true };
         RequestTimeoutTransition = new(this, "RequestTimeout", 174, isDelayed: true);
-        NewViewTimeoutTransition = new(this, "NewViewTimeout", 181, isDelayed: true);
+        NewViewTimeoutTransition =
+            new(this, "NewViewTimeout", 181, isDelayed: true) { HasOneInstance = true };
         JoinViewChangeTransition = new(this, "JoinViewChange", 187);
-        AnnounceNewViewTransition = new(this, "AnnounceNewView", 192);
-        EnterNewViewTransition = new(this, "EnterNewView", 214);
+        AnnounceNewViewTransition = new(this, "AnnounceNewView", 192) { HasOneInstance = true };
+        EnterNewViewTransition = new(this, "EnterNewView", 214) { HasOneInstance = true };
+        AssignTransition.RecreateWith<Request>(each => new ReplicaAssignMatch(this, each));
+        RequestTimeoutTransition.RecreateWith<Request>(each => new ReplicaRequestTimeoutMatch(this, each));
         RequestStatements.Arrived = OnRequestStatements;
         PrePrepareStatements.Arrived = OnPrePrepareStatements;
         PrepareByRecord.Opened = OnPrepareByRecord;
@@ -554,46 +561,30 @@ public sealed class ReplicaCore : NodeCore, IReplica
     /// <inheritdoc/>
     public ValueMap<Principal, long> Last
     {
-        get;
-        set
-        {
-            field = value;
-            LastChanges.Changed();
-        }
-    } = default!;
+        get => LastVariable.Value;
+        set => LastVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public ValueMap<Principal, Result> Answers
     {
-        get;
-        set
-        {
-            field = value;
-            AnswersChanges.Changed();
-        }
-    } = default!;
+        get => AnswersVariable.Value;
+        set => AnswersVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public ValueMap<(long, long), Option<Request>> Accepted
     {
-        get;
-        set
-        {
-            field = value;
-            AcceptedChanges.Changed();
-        }
-    } = default!;
+        get => AcceptedVariable.Value;
+        set => AcceptedVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public ValueSet<Cert> Prepared
     {
-        get;
-        set
-        {
-            field = value;
-            PreparedChanges.Changed();
-        }
-    } = default!;
+        get => PreparedVariable.Value;
+        set => PreparedVariable.Value = value;
+    }
 
     internal Waits ViewChanges { get; }
 
@@ -614,6 +605,14 @@ public sealed class ReplicaCore : NodeCore, IReplica
     internal Waits AcceptedChanges { get; }
 
     internal Waits PreparedChanges { get; }
+
+    internal MapVariable<Principal, long> LastVariable { get; }
+
+    internal MapVariable<Principal, Result> AnswersVariable { get; }
+
+    internal MapVariable<(long, long), Option<Request>> AcceptedVariable { get; }
+
+    internal SetVariable<Cert> PreparedVariable { get; }
 
     internal StatementTable<Request> RequestStatements { get; }
 
@@ -653,13 +652,13 @@ public sealed class ReplicaCore : NodeCore, IReplica
 
     internal Index<Group<ViewChange, ViewChangePartV>, long> ViewChangeByVByV { get; }
 
-    internal Thresholds<Principal> LastBound { get; }
+    internal Thresholds<Principal> LastVariableBound { get; }
 
     internal Thresholds<bool> StableBound { get; }
 
     internal Thresholds<bool> ValueBound { get; }
 
-    internal Thresholds<Principal> LastBound_ { get; }
+    internal Thresholds<Principal> LastVariableBound_ { get; }
 
     internal Transition<(Principal, Request, long)> AssignTransition { get; }
 
@@ -813,10 +812,6 @@ public sealed class ReplicaCore : NodeCore, IReplica
         savedLastExec = LastExec;
         savedStable = Stable;
         savedStableState = StableState;
-        savedLast = Last;
-        savedAnswers = Answers;
-        savedAccepted = Accepted;
-        savedPrepared = Prepared;
     }
 
     /// <inheritdoc/>
@@ -828,10 +823,10 @@ public sealed class ReplicaCore : NodeCore, IReplica
         LastExec = savedLastExec;
         Stable = savedStable;
         StableState = savedStableState;
-        Last = savedLast;
-        Answers = savedAnswers;
-        Accepted = savedAccepted;
-        Prepared = savedPrepared;
+        LastVariable.Undo();
+        AnswersVariable.Undo();
+        AcceptedVariable.Undo();
+        PreparedVariable.Undo();
     }
 
     private long savedView = default!;
@@ -845,14 +840,6 @@ public sealed class ReplicaCore : NodeCore, IReplica
     private long savedStable = default!;
 
     private Snapshot savedStableState = default!;
-
-    private ValueMap<Principal, long> savedLast = default!;
-
-    private ValueMap<Principal, Result> savedAnswers = default!;
-
-    private ValueMap<(long, long), Option<Request>> savedAccepted = default!;
-
-    private ValueSet<Cert> savedPrepared = default!;
 
     private void OnRequestStatements(Held<Request> said)
     {
@@ -967,22 +954,22 @@ internal sealed class ReplicaAssignMatch(ReplicaCore node, Held<Request> given1)
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (!given1.Said.Auditors.ContainsAll(node.Constants.R))
+            if (!given1.HasAuditors(node.Constants.R))
             {
                 return;
             }
 
-            if (!node.Constants.C.Contains(given1.Said.Issuer))
+            if (!given1.HasIssuerIn(node.Constants.C))
             {
                 return;
             }
 
-            if (given1.Said.Record.Client != given1.Said.Issuer)
+            if (given1.Record.Client != given1.Issuer)
             {
                 return;
             }
@@ -999,9 +986,9 @@ internal sealed class ReplicaAssignMatch(ReplicaCore node, Held<Request> given1)
                 return;
             }
 
-            if (req.Stamp <= node.Last[c])
+            if (req.Stamp <= node.LastVariable.Borrowed[c])
             {
-                node.LastBound.Add(this, c, req.Stamp);
+                node.LastVariableBound.Add(this, c, req.Stamp);
                 return;
             }
 
@@ -1018,7 +1005,10 @@ internal sealed class ReplicaAssignMatch(ReplicaCore node, Held<Request> given1)
                 return;
             }
 
-            if (node.Accepted.AnyEntry((k, kValue) => k.Item1 == v && kValue == Option.Some<Request>(req)))
+            if (node.AcceptedVariable.MayHold(Option.Some<Request>(req))
+                && node.AcceptedVariable.Borrowed.AnyEntry(
+                    (k, kValue) => k.Item1 == v && kValue == Option.Some<Request>(req)
+                ))
             {
                 WaitFor(node.ViewChanges, node.AcceptedChanges);
                 return;
@@ -1046,7 +1036,7 @@ internal sealed class ReplicaAssignMatch(ReplicaCore node, Held<Request> given1)
         checked
         {
             node.At(112); // Pbft.mommie:112
-            node.Accepted = node.Accepted.Set((v, node.NextSeq), Option.Some<Request>(req));
+            node.AcceptedVariable.Set((v, node.NextSeq), Option.Some<Request>(req));
             node.At(113); // Pbft.mommie:113
             node.PrePrepareStatements.Publish(
                 node.Constants.R,
@@ -1098,29 +1088,29 @@ internal sealed class ReplicaAcceptPrePrepareMatch(ReplicaCore node, Held<PrePre
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (!given1.Said.Auditors.ContainsAll(node.Constants.R))
+            if (!given1.HasAuditors(node.Constants.R))
             {
                 return;
             }
 
-            if (given1.Said.Issuer != PbftFunctions.Primary(node, node.View))
-            {
-                WaitFor(node.ViewChanges);
-                return;
-            }
-
-            if (given1.Said.Record.V != node.View)
+            if (given1.Issuer != PbftFunctions.Primary(node, node.View))
             {
                 WaitFor(node.ViewChanges);
                 return;
             }
 
-            if (given1.Said.Record.M != Option.Some<Request>(req))
+            if (given1.Record.V != node.View)
+            {
+                WaitFor(node.ViewChanges);
+                return;
+            }
+
+            if (given1.Record.M != Option.Some<Request>(req))
             {
                 return;
             }
@@ -1135,12 +1125,12 @@ internal sealed class ReplicaAcceptPrePrepareMatch(ReplicaCore node, Held<PrePre
                 return;
             }
 
-            if (!node.Constants.C.Contains(given2.Said.Issuer))
+            if (!given2.HasIssuerIn(node.Constants.C))
             {
                 return;
             }
 
-            if (given2.Said.Record.Client != given2.Said.Issuer)
+            if (given2.Record.Client != given2.Issuer)
             {
                 return;
             }
@@ -1169,7 +1159,7 @@ internal sealed class ReplicaAcceptPrePrepareMatch(ReplicaCore node, Held<PrePre
                 return;
             }
 
-            if (node.Accepted.ContainsKey((node.View, pp.N)))
+            if (node.AcceptedVariable.Borrowed.ContainsKey((node.View, pp.N)))
             {
                 WaitFor(node.ViewChanges, node.AcceptedChanges);
                 return;
@@ -1188,7 +1178,7 @@ internal sealed class ReplicaAcceptPrePrepareMatch(ReplicaCore node, Held<PrePre
         checked
         {
             node.At(122); // Pbft.mommie:122
-            node.Accepted = node.Accepted.Set((node.View, pp.N), pp.M);
+            node.AcceptedVariable.Set((node.View, pp.N), pp.M);
             node.At(123); // Pbft.mommie:123
             node.PrepareStatements.Publish(
                 node.Constants.R,
@@ -1234,23 +1224,23 @@ internal sealed class ReplicaPreparedMatch(ReplicaCore node, Held<PrePrepare> gi
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (!given1.Said.Auditors.ContainsAll(node.Constants.R))
+            if (!given1.HasAuditors(node.Constants.R))
             {
                 return;
             }
 
-            if (given1.Said.Issuer != PbftFunctions.Primary(node, node.View))
+            if (given1.Issuer != PbftFunctions.Primary(node, node.View))
             {
                 WaitFor(node.ViewChanges);
                 return;
             }
 
-            if (given1.Said.Record.V != node.View)
+            if (given1.Record.V != node.View)
             {
                 WaitFor(node.ViewChanges);
                 return;
@@ -1274,7 +1264,8 @@ internal sealed class ReplicaPreparedMatch(ReplicaCore node, Held<PrePrepare> gi
 
             if (!given2.Has(
                 2L * node.Constants.F,
-                node.Constants.R.Remove(PbftFunctions.Primary(node, node.View)),
+                node.Constants.R,
+                PbftFunctions.Primary(node, node.View),
                 true,
                 node.Constants.R
             ))
@@ -1295,13 +1286,13 @@ internal sealed class ReplicaPreparedMatch(ReplicaCore node, Held<PrePrepare> gi
                 return;
             }
 
-            if (!node.Accepted.ContainsKey((node.View, pp.N)))
+            if (!node.AcceptedVariable.Borrowed.ContainsKey((node.View, pp.N)))
             {
                 WaitFor(node.ViewChanges, node.AcceptedChanges);
                 return;
             }
 
-            if (node.Accepted[(node.View, pp.N)] != pp.M)
+            if (node.AcceptedVariable.Borrowed[(node.View, pp.N)] != pp.M)
             {
                 WaitFor(node.ViewChanges, node.AcceptedChanges);
                 return;
@@ -1320,7 +1311,7 @@ internal sealed class ReplicaPreparedMatch(ReplicaCore node, Held<PrePrepare> gi
         checked
         {
             node.At(132); // Pbft.mommie:132
-            node.Prepared = node.Prepared.Add(new Cert(node.View, pp.N, pp.M));
+            node.PreparedVariable.Add(new Cert(node.View, pp.N, pp.M));
             node.At(133); // Pbft.mommie:133
             node.CommitStatements.Publish(
                 node.Constants.R,
@@ -1371,7 +1362,7 @@ internal sealed class ReplicaExecuteMatch(ReplicaCore node, Group<Commit, Commit
                 return;
             }
 
-            if (!node.Prepared.Contains(new Cert(k.V, k.N, k.M)))
+            if (!node.PreparedVariable.Borrowed.Contains(new Cert(k.V, k.N, k.M)))
             {
                 WaitFor(node.PreparedChanges);
                 return;
@@ -1392,16 +1383,16 @@ internal sealed class ReplicaExecuteMatch(ReplicaCore node, Group<Commit, Commit
             node.At(141); // Pbft.mommie:141
             node.LastExec = node.LastExec + 1L;
             node.At(143); // Pbft.mommie:143
-            if (k.M != Option<Request>.Nil && k.M.Value.Stamp > node.Last[k.M.Value.Client])
+            if (k.M != Option<Request>.Nil && k.M.Value.Stamp > node.LastVariable.Borrowed[k.M.Value.Client])
             {
                 node.At(144); // Pbft.mommie:144
                 Request req = k.M.Value;
                 node.At(145); // Pbft.mommie:145
                 Result res = node.Application.Execute(req);
                 node.At(146); // Pbft.mommie:146
-                node.Last = node.Last.Set(req.Client, req.Stamp);
+                node.LastVariable.Set(req.Client, req.Stamp);
                 node.At(147); // Pbft.mommie:147
-                node.Answers = node.Answers.Set(req.Client, res);
+                node.AnswersVariable.Set(req.Client, res);
                 node.At(148); // Pbft.mommie:148
                 node.ReplyStatements.Publish(
                     ValueSet.Singleton(req.Client),
@@ -1498,10 +1489,9 @@ internal sealed class ReplicaStabiliseMatch(ReplicaCore node, Group<Checkpoint, 
             node.At(164); // Pbft.mommie:164
             node.LastExec = Integers.Max(node.LastExec, k.N);
             node.At(165); // Pbft.mommie:165
-            node.Prepared = (from p in node.Prepared where p.N > k.N select p).ToValueSet();
+            node.PreparedVariable.Retain(p => p.N > k.N);
             node.At(166); // Pbft.mommie:166
-            node.Accepted =
-                (from x in node.Accepted.Domain where x.Item2 > k.N select (x, node.Accepted[x])).ToValueMap();
+            node.AcceptedVariable.Retain(x => x.Item2 > k.N);
             node.At(167); // Pbft.mommie:167
             node.NextSeq = Integers.Max(node.NextSeq, k.N + 1L);
             node.At(168); // Pbft.mommie:168
@@ -1570,22 +1560,22 @@ internal sealed class ReplicaRequestTimeoutMatch(ReplicaCore node, Held<Request>
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (!given1.Said.Auditors.ContainsAll(node.Constants.R))
+            if (!given1.HasAuditors(node.Constants.R))
             {
                 return;
             }
 
-            if (!node.Constants.C.Contains(given1.Said.Issuer))
+            if (!given1.HasIssuerIn(node.Constants.C))
             {
                 return;
             }
 
-            if (given1.Said.Record.Client != given1.Said.Issuer)
+            if (given1.Record.Client != given1.Issuer)
             {
                 return;
             }
@@ -1596,9 +1586,9 @@ internal sealed class ReplicaRequestTimeoutMatch(ReplicaCore node, Held<Request>
                 return;
             }
 
-            if (req.Stamp <= node.Last[c])
+            if (req.Stamp <= node.LastVariable.Borrowed[c])
             {
-                node.LastBound.Add(this, c, req.Stamp);
+                node.LastVariableBound.Add(this, c, req.Stamp);
                 return;
             }
 
@@ -1614,7 +1604,7 @@ internal sealed class ReplicaRequestTimeoutMatch(ReplicaCore node, Held<Request>
                 return;
             }
 
-            node.LastBound_.Add(this, c, req.Stamp);
+            node.LastVariableBound_.Add(this, c, req.Stamp);
             WaitFor(node.ViewChanges, node.ActiveChanges);
         }
     }
@@ -2085,7 +2075,7 @@ internal sealed class ReplicaAnnounceNewViewMatch(ReplicaCore node, Group<ViewCh
             foreach (long n in node.Choices.InAnyOrder(chosen.Domain))
             {
                 node.At(209); // Pbft.mommie:209
-                node.Accepted = node.Accepted.Set((node.View, n), chosen[n]);
+                node.AcceptedVariable.Set((node.View, n), chosen[n]);
                 node.At(210); // Pbft.mommie:210
                 node.PrePrepareStatements.Publish(
                     node.Constants.R,
@@ -2160,22 +2150,22 @@ internal sealed class ReplicaEnterNewViewMatch(ReplicaCore node, Group<ViewChang
                 return;
             }
 
-            if (!given2.Said.IsFor(node.Me))
+            if (!given2.IsForMe)
             {
                 return;
             }
 
-            if (!given2.Said.Auditors.ContainsAll(node.Constants.R))
+            if (!given2.HasAuditors(node.Constants.R))
             {
                 return;
             }
 
-            if (given2.Said.Issuer != PbftFunctions.Primary(node, w.V))
+            if (given2.Issuer != PbftFunctions.Primary(node, w.V))
             {
                 return;
             }
 
-            if (given2.Said.Record.V != w.V)
+            if (given2.Record.V != w.V)
             {
                 return;
             }
@@ -2203,12 +2193,12 @@ internal sealed class ReplicaEnterNewViewMatch(ReplicaCore node, Group<ViewChang
                 certs = quorum1.Map(whole => whole.Prepared);
                 try
                 {
-                    if (given2.Said.Record.Stable != Integers.Max((from i in q select stables[i]).ToValueSet()))
+                    if (given2.Record.Stable != Integers.Max((from i in q select stables[i]).ToValueSet()))
                     {
                         continue;
                     }
 
-                    if (given2.Said.Record.Chosen
+                    if (given2.Record.Chosen
                         != PbftFunctions.Choose(
                             node,
                             certs,
@@ -2256,7 +2246,7 @@ internal sealed class ReplicaEnterNewViewMatch(ReplicaCore node, Group<ViewChang
                 if (n > node.Stable)
                 {
                     node.At(232); // Pbft.mommie:232
-                    node.Accepted = node.Accepted.Set((node.View, n), nv.Chosen[n]);
+                    node.AcceptedVariable.Set((node.View, n), nv.Chosen[n]);
                     node.At(233); // Pbft.mommie:233
                     node.PrepareStatements.Publish(
                         node.Constants.R,

@@ -64,8 +64,8 @@ internal sealed class ClientCore : NodeCore, IClient
         ReplyByRecord = ReplyStatements.GroupBy(whole => whole);
         AnsweredBound =
             new(this, each => checked(this.Answered), (own, now) => own > now, true, AnsweredChanges);
-        SubmitTransition = new(this, "Submit", 76);
-        AcceptTransition = new(this, "Accept", 85);
+        SubmitTransition = new(this, "Submit", 76) { HasOneInstance = true };
+        AcceptTransition = new(this, "Accept", 85) { HasOneInstance = true };
         SubmitCalls.Opened = OnSubmitCalls;
         ReplyByRecord.Opened = OnReplyByRecord;
         ReplyStatements.CollectWhen(each => checked(each.Record.Stamp <= this.Answered), keepsOwn: false);

@@ -309,6 +309,12 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         StableChanges = new(this);
         FloorChanges = new(this);
         HorizonChanges = new(this);
+        LockedVariable = new(this, LockedChanges);
+        PreparedVariable = new(this, PreparedChanges);
+        QueuedVariable = new(this, QueuedChanges);
+        ForwardedVariable = new(this, ForwardedChanges);
+        LastVariable = new(this, LastChanges);
+        AnswersVariable = new(this, AnswersChanges);
         RequestStatements =
             Hold(new StatementTable<Request>(this, 0, formats.Request) { SharesOwnRecords = true, CanBeSaid = CanBeSaidRequest });
         ReplyStatements =
@@ -337,11 +343,11 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         ViewChangeByV = ViewChangeStatements.GroupBy(whole => ViewChangePartV.Of(whole));
         ViewChangeByVByV = ViewChangeByV.IndexBy(each => each.Part.V);
         NewViewStatementsByV = NewViewStatements.IndexBy(each => each.Record.V);
-        LastBound =
+        LastVariableBound =
             new(
                 this,
-                () => this.Last,
-                each => checked(this.Last[each]),
+                this.LastVariable,
+                each => checked(this.LastVariable.Borrowed[each]),
                 (own, now) => own > now,
                 true,
                 LastChanges
@@ -349,17 +355,17 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         ValueBound =
             new(
                 this,
-                () => this.Last,
-                each => checked(this.Last[each] + 1L),
+                this.LastVariable,
+                each => checked(this.LastVariable.Borrowed[each] + 1L),
                 (own, now) => own <= now,
                 false,
                 LastChanges
             );
-        QueuedBound =
+        QueuedVariableBound =
             new(
                 this,
-                () => this.Queued,
-                each => checked(this.Queued[each]),
+                this.QueuedVariable,
+                each => checked(this.QueuedVariable.Borrowed[each]),
                 (own, now) => own > now,
                 true,
                 QueuedChanges
@@ -398,11 +404,11 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         StableBound_ =
             new(this, each => checked(this.Stable), (own, now) => own <= now, false, StableChanges);
         FloorBound__ = new(this, each => checked(this.Floor), (own, now) => own < now, false, FloorChanges);
-        LastBound_ =
+        LastVariableBound_ =
             new(
                 this,
-                () => this.Last,
-                each => checked(this.Last[each]),
+                this.LastVariable,
+                each => checked(this.LastVariable.Borrowed[each]),
                 (own, now) => own <= now,
                 false,
                 LastChanges
@@ -410,8 +416,8 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         ValueBound_____ =
             new(
                 this,
-                () => this.Last,
-                each => checked(this.Last[each] + 1L),
+                this.LastVariable,
+                each => checked(this.LastVariable.Borrowed[each] + 1L),
                 (own, now) => own > now,
                 true,
                 LastChanges
@@ -419,8 +425,8 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         ValueBound______ =
             new(
                 this,
-                () => this.Forwarded,
-                each => checked(this.Forwarded.GetValueOrDefault(each, 0L)),
+                this.ForwardedVariable,
+                each => checked(this.ForwardedVariable.Borrowed.GetValueOrDefault(each, 0L)),
                 (own, now) => own <= now,
                 false,
                 ForwardedChanges
@@ -428,8 +434,8 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         ValueBound_______ =
             new(
                 this,
-                () => this.Forwarded,
-                each => checked(this.Forwarded.GetValueOrDefault(each, 0L)),
+                this.ForwardedVariable,
+                each => checked(this.ForwardedVariable.Borrowed.GetValueOrDefault(each, 0L)),
                 (own, now) => own > now,
                 true,
                 ForwardedChanges
@@ -444,20 +450,24 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         ProposeTransition = new(this, "Propose", 206);
         AcceptProposalTransition = new(this, "AcceptProposal", 221);
         SecondTransition = new(this, "Second", 238);
-        PreparedTransition = new(this, "Prepared", 247);
-        ExecuteTransition = new(this, "Execute", 255);
-        StabiliseTransition = new(this, "Stabilise", 281);
-        TransferTransition = new(this, "Transfer", 293, isDelayed: true);
+        PreparedTransition = new(this, "Prepared", 247) { HasOneInstance = true };
+        ExecuteTransition = new(this, "Execute", 255) { HasOneInstance = true };
+        StabiliseTransition = new(this, "Stabilise", 281) { HasOneInstance = true };
+        TransferTransition = new(this, "Transfer", 293, isDelayed: true) { HasOneInstance = true };
         NoticeLagTransition = new(this, "NoticeLag", 312);
         DropBacklogTransition = new(this, "DropBacklog", 318, isDelayed: true);
         ForwardRequestTransition = new(this, "ForwardRequest", 326, isDelayed: true);
         RequestTimeoutTransition = new(this, "RequestTimeout", 336, isDelayed: true);
         NewViewTimeoutTransition = new(this, "NewViewTimeout", 346, isDelayed: true);
-        EchoTransition = new(this, "Echo", 356);
-        LeaveTransition = new(this, "Leave", 366, isDelayed: true);
-        AnnounceNewViewTransition = new(this, "AnnounceNewView", 389);
-        EnterNewViewTransition = new(this, "EnterNewView", 405);
+        EchoTransition = new(this, "Echo", 356) { HasOneInstance = true };
+        LeaveTransition = new(this, "Leave", 366, isDelayed: true) { HasOneInstance = true };
+        AnnounceNewViewTransition = new(this, "AnnounceNewView", 389) { HasOneInstance = true };
+        EnterNewViewTransition = new(this, "EnterNewView", 405) { HasOneInstance = true };
         ReprepareTransition = new(this, "Reprepare", 416);
+        EnqueueTransition.RecreateWith<Request>(each => new ReplicaEnqueueMatch(this, each));
+        AcceptProposalTransition.RecreateWith<Prepare>(each => new ReplicaAcceptProposalMatch(this, each));
+        ForwardRequestTransition.RecreateWith<Request>(each => new ReplicaForwardRequestMatch(this, each));
+        RequestTimeoutTransition.RecreateWith<Request>(each => new ReplicaRequestTimeoutMatch(this, each));
         RequestStatements.Arrived = OnRequestStatements;
         PrepareStatements.Arrived = OnPrepareStatements;
         PrepareByRecord.Opened = OnPrepareByRecord;
@@ -495,10 +505,11 @@ internal sealed class ReplicaCore : NodeCore, IReplica
             each =>
                 checked(
                     each.Item3 < this.View
-                        || (this.Last.ContainsKey(each.Item1) && each.Item2.Stamp <= this.Last[each.Item1])
+                        || (this.LastVariable.Borrowed.ContainsKey(each.Item1)
+                            && each.Item2.Stamp <= this.LastVariable.Borrowed[each.Item1])
                         || (each.Item3 <= this.View
-                            && this.Queued.ContainsKey(each.Item1)
-                            && each.Item2.Stamp <= this.Queued[each.Item1])
+                            && this.QueuedVariable.Borrowed.ContainsKey(each.Item1)
+                            && each.Item2.Stamp <= this.QueuedVariable.Borrowed[each.Item1])
                 )
         );
         ProposeTransition.CollectWhen(each => checked(each < this.Votes));
@@ -530,9 +541,11 @@ internal sealed class ReplicaCore : NodeCore, IReplica
             each =>
                 checked(
                     each.Item3 < this.View
-                        || (this.Last.ContainsKey(each.Item1) && each.Item2.Stamp <= this.Last[each.Item1])
+                        || (this.LastVariable.Borrowed.ContainsKey(each.Item1)
+                            && each.Item2.Stamp <= this.LastVariable.Borrowed[each.Item1])
                         || (each.Item3 <= this.View
-                            && each.Item2.Stamp <= this.Forwarded.GetValueOrDefault(each.Item1, 0L))
+                            && each.Item2.Stamp
+                                <= this.ForwardedVariable.Borrowed.GetValueOrDefault(each.Item1, 0L))
                 )
         );
         RequestTimeoutTransition.CollectWhen(
@@ -540,7 +553,8 @@ internal sealed class ReplicaCore : NodeCore, IReplica
                 checked(
                     each.Item3 < this.View
                         || each.Item3 <= this.Suspected
-                        || (this.Last.ContainsKey(each.Item1) && each.Item2.Stamp <= this.Last[each.Item1])
+                        || (this.LastVariable.Borrowed.ContainsKey(each.Item1)
+                            && each.Item2.Stamp <= this.LastVariable.Borrowed[each.Item1])
                 )
         );
         NewViewTimeoutTransition.CollectWhen(each => checked(each < this.View || each <= this.Suspected));
@@ -772,13 +786,9 @@ internal sealed class ReplicaCore : NodeCore, IReplica
     /// <inheritdoc/>
     public ValueMap<long, long> Locked
     {
-        get;
-        set
-        {
-            field = value;
-            LockedChanges.Changed();
-        }
-    } = default!;
+        get => LockedVariable.Value;
+        set => LockedVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public long Voted
@@ -811,13 +821,9 @@ internal sealed class ReplicaCore : NodeCore, IReplica
     /// <inheritdoc/>
     public ValueMap<long, Prepare> Prepared
     {
-        get;
-        set
-        {
-            field = value;
-            PreparedChanges.Changed();
-        }
-    } = default!;
+        get => PreparedVariable.Value;
+        set => PreparedVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public long Suspected
@@ -861,24 +867,16 @@ internal sealed class ReplicaCore : NodeCore, IReplica
     /// <inheritdoc/>
     public ValueMap<Principal, long> Queued
     {
-        get;
-        set
-        {
-            field = value;
-            QueuedChanges.Changed();
-        }
-    } = default!;
+        get => QueuedVariable.Value;
+        set => QueuedVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public ValueMap<Principal, long> Forwarded
     {
-        get;
-        set
-        {
-            field = value;
-            ForwardedChanges.Changed();
-        }
-    } = default!;
+        get => ForwardedVariable.Value;
+        set => ForwardedVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public long Applied
@@ -897,24 +895,16 @@ internal sealed class ReplicaCore : NodeCore, IReplica
     /// <inheritdoc/>
     public ValueMap<Principal, long> Last
     {
-        get;
-        set
-        {
-            field = value;
-            LastChanges.Changed();
-        }
-    } = default!;
+        get => LastVariable.Value;
+        set => LastVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public ValueMap<Principal, Result> Answers
     {
-        get;
-        set
-        {
-            field = value;
-            AnswersChanges.Changed();
-        }
-    } = default!;
+        get => AnswersVariable.Value;
+        set => AnswersVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public long Unsaved
@@ -1008,6 +998,18 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     internal Waits HorizonChanges { get; }
 
+    internal MapVariable<long, long> LockedVariable { get; }
+
+    internal MapVariable<long, Prepare> PreparedVariable { get; }
+
+    internal MapVariable<Principal, long> QueuedVariable { get; }
+
+    internal MapVariable<Principal, long> ForwardedVariable { get; }
+
+    internal MapVariable<Principal, long> LastVariable { get; }
+
+    internal MapVariable<Principal, Result> AnswersVariable { get; }
+
     internal StatementTable<Request> RequestStatements { get; }
 
     internal StatementTable<Reply> ReplyStatements { get; }
@@ -1044,11 +1046,11 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     internal Index<Held<NewView>, long> NewViewStatementsByV { get; }
 
-    internal Thresholds<Principal> LastBound { get; }
+    internal Thresholds<Principal> LastVariableBound { get; }
 
     internal Thresholds<Principal> ValueBound { get; }
 
-    internal Thresholds<Principal> QueuedBound { get; }
+    internal Thresholds<Principal> QueuedVariableBound { get; }
 
     internal Thresholds<bool> SizeBound { get; }
 
@@ -1078,7 +1080,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     internal Thresholds<bool> FloorBound__ { get; }
 
-    internal Thresholds<Principal> LastBound_ { get; }
+    internal Thresholds<Principal> LastVariableBound_ { get; }
 
     internal Thresholds<Principal> ValueBound_____ { get; }
 
@@ -1285,18 +1287,12 @@ internal sealed class ReplicaCore : NodeCore, IReplica
     {
         savedView = View;
         savedActive = Active;
-        savedLocked = Locked;
         savedVoted = Voted;
         savedVotes = Votes;
-        savedPrepared = Prepared;
         savedSuspected = Suspected;
         savedBackoff = Backoff;
         savedQueue = Queue_;
-        savedQueued = Queued;
-        savedForwarded = Forwarded;
         savedApplied = Applied;
-        savedLast = Last;
-        savedAnswers = Answers;
         savedUnsaved = Unsaved;
         savedStable = Stable;
         savedFloor = Floor;
@@ -1308,18 +1304,18 @@ internal sealed class ReplicaCore : NodeCore, IReplica
     {
         View = savedView;
         Active = savedActive;
-        Locked = savedLocked;
+        LockedVariable.Undo();
         Voted = savedVoted;
         Votes = savedVotes;
-        Prepared = savedPrepared;
+        PreparedVariable.Undo();
         Suspected = savedSuspected;
         Backoff = savedBackoff;
         Queue_ = savedQueue;
-        Queued = savedQueued;
-        Forwarded = savedForwarded;
+        QueuedVariable.Undo();
+        ForwardedVariable.Undo();
         Applied = savedApplied;
-        Last = savedLast;
-        Answers = savedAnswers;
+        LastVariable.Undo();
+        AnswersVariable.Undo();
         Unsaved = savedUnsaved;
         Stable = savedStable;
         Floor = savedFloor;
@@ -1330,13 +1326,9 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     private bool savedActive = default!;
 
-    private ValueMap<long, long> savedLocked = default!;
-
     private long savedVoted = default!;
 
     private long savedVotes = default!;
-
-    private ValueMap<long, Prepare> savedPrepared = default!;
 
     private long savedSuspected = default!;
 
@@ -1344,15 +1336,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     private ValueSeq<Request> savedQueue = default!;
 
-    private ValueMap<Principal, long> savedQueued = default!;
-
-    private ValueMap<Principal, long> savedForwarded = default!;
-
     private long savedApplied = default!;
-
-    private ValueMap<Principal, long> savedLast = default!;
-
-    private ValueMap<Principal, Result> savedAnswers = default!;
 
     private long savedUnsaved = default!;
 
@@ -1472,36 +1456,36 @@ internal sealed class ReplicaEnqueueMatch(ReplicaCore node, Held<Request> given1
                 return;
             }
 
-            if (!given1.Said.Auditors.ContainsAll(node.Constants.R))
+            if (!given1.HasAuditors(node.Constants.R))
             {
                 return;
             }
 
-            if (!node.Constants.C.Contains(given1.Said.Issuer))
+            if (!given1.HasIssuerIn(node.Constants.C))
             {
                 return;
             }
 
-            if (given1.Said.Record.Client != given1.Said.Issuer)
+            if (given1.Record.Client != given1.Issuer)
             {
                 return;
             }
 
-            if (q.Stamp <= node.Last[c])
+            if (q.Stamp <= node.LastVariable.Borrowed[c])
             {
-                node.LastBound.Add(this, c, q.Stamp);
+                node.LastVariableBound.Add(this, c, q.Stamp);
                 return;
             }
 
-            if (q.Stamp > node.Last[c] + 1L)
+            if (q.Stamp > node.LastVariable.Borrowed[c] + 1L)
             {
                 node.ValueBound.Add(this, c, q.Stamp);
                 return;
             }
 
-            if (q.Stamp <= node.Queued[c])
+            if (q.Stamp <= node.QueuedVariable.Borrowed[c])
             {
-                node.QueuedBound.Add(this, c, q.Stamp);
+                node.QueuedVariableBound.Add(this, c, q.Stamp);
                 return;
             }
 
@@ -1533,7 +1517,7 @@ internal sealed class ReplicaEnqueueMatch(ReplicaCore node, Held<Request> given1
         checked
         {
             node.At(201); // PbftService.mommie:201
-            node.Queued = node.Queued.Set(c, q.Stamp);
+            node.QueuedVariable.Set(c, q.Stamp);
             node.At(202); // PbftService.mommie:202
             node.Queue_ = node.Queue_.Append(q);
         }
@@ -1594,7 +1578,7 @@ internal sealed class ReplicaProposeMatch(ReplicaCore node)
                 return;
             }
 
-            if (node.Locked.ContainsKey(node.Voted + 1L))
+            if (node.LockedVariable.Borrowed.ContainsKey(node.Voted + 1L))
             {
                 WaitFor(node.LockedChanges, node.VotedChanges);
                 return;
@@ -1696,22 +1680,22 @@ internal sealed class ReplicaAcceptProposalMatch(ReplicaCore node, Held<Prepare>
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (!given1.Said.Auditors.ContainsAll(node.Constants.R))
+            if (!given1.HasAuditors(node.Constants.R))
             {
                 return;
             }
 
-            if (given1.Said.Issuer != PbftServiceFunctions.Primary(node, given1.Said.Record.V))
+            if (given1.Issuer != PbftServiceFunctions.Primary(node, given1.Record.V))
             {
                 return;
             }
 
-            if (given1.Said.Record.V != node.View)
+            if (given1.Record.V != node.View)
             {
                 WaitFor(node.ViewChanges);
                 return;
@@ -1753,7 +1737,7 @@ internal sealed class ReplicaAcceptProposalMatch(ReplicaCore node, Held<Prepare>
                 return;
             }
 
-            if (node.Locked.ContainsKey(p.N))
+            if (node.LockedVariable.Borrowed.ContainsKey(p.N))
             {
                 WaitFor(node.LockedChanges);
                 return;
@@ -1977,7 +1961,7 @@ internal sealed class ReplicaPreparedMatch(ReplicaCore node, Group<Prepare, Prep
         checked
         {
             node.At(251); // PbftService.mommie:251
-            node.Prepared = node.Prepared.Set(p.N, p);
+            node.PreparedVariable.Set(p.N, p);
             node.At(252); // PbftService.mommie:252
             node.CommitStatements.Publish(node.Constants.R, Auditors.NoOne, new Commit(p.V, p.N, p.Batch), []);
         }
@@ -2058,14 +2042,14 @@ internal sealed class ReplicaExecuteMatch(ReplicaCore node, Group<Commit, Commit
             foreach (Request q in k.Batch)
             {
                 node.At(263); // PbftService.mommie:263
-                if (q.Stamp > node.Last[q.Client])
+                if (q.Stamp > node.LastVariable.Borrowed[q.Client])
                 {
                     node.At(264); // PbftService.mommie:264
                     Result res = node.Application.Execute(q.Client, q.Op);
                     node.At(265); // PbftService.mommie:265
-                    node.Last = node.Last.Set(q.Client, q.Stamp);
+                    node.LastVariable.Set(q.Client, q.Stamp);
                     node.At(266); // PbftService.mommie:266
-                    node.Answers = node.Answers.Set(q.Client, res);
+                    node.AnswersVariable.Set(q.Client, res);
                     node.At(268); // PbftService.mommie:268
                     node.ReplyStatements.Publish(
                         ValueSet.Singleton(q.Client),
@@ -2079,20 +2063,22 @@ internal sealed class ReplicaExecuteMatch(ReplicaCore node, Group<Commit, Commit
             node.At(188); // PbftService.mommie:188
             node.RequestStatements.Retire(
                 0,
-                said => said.Record.Stamp <= node.Last[said.Record.Client],
+                said => said.Record.Stamp <= node.LastVariable.Borrowed[said.Record.Client],
                 false
             );
             node.At(189); // PbftService.mommie:189
             node.ForwardStatements.Retire(
                 1,
-                said => said.Record.Stamp <= node.Last[said.Record.Client],
+                said => said.Record.Stamp <= node.LastVariable.Borrowed[said.Record.Client],
                 false
             );
             node.At(190); // PbftService.mommie:190
             node.ReplyStatements.RetireOf(
                 node.Me,
                 2,
-                said => said.Issuer == node.Me && said.Record.Stamp < node.Last[said.Record.Client],
+                said =>
+                    said.Issuer == node.Me
+                        && said.Record.Stamp < node.LastVariable.Borrowed[said.Record.Client],
                 false
             );
             node.At(272); // PbftService.mommie:272
@@ -2192,8 +2178,7 @@ internal sealed class ReplicaStabiliseMatch(ReplicaCore node, Group<Checkpoint, 
             node.At(286); // PbftService.mommie:286
             node.Voted = Integers.Max(node.Voted, k.N);
             node.At(287); // PbftService.mommie:287
-            node.Prepared =
-                (from n in node.Prepared.Domain where n > k.N select (n, node.Prepared[n])).ToValueMap();
+            node.PreparedVariable.Retain(n => n > k.N);
             node.At(288); // PbftService.mommie:288
             node.StableStatements.Publish(node.Constants.R, Auditors.NoOne, new Stable(k.N), []);
             node.At(289); // PbftService.mommie:289
@@ -2281,7 +2266,7 @@ internal sealed class ReplicaTransferMatch(ReplicaCore node, Group<Checkpoint, C
                 foreach (Principal c in node.Choices.InAnyOrder(k.Answers.Domain))
                 {
                     node.At(300); // PbftService.mommie:300
-                    if (k.Last[c] > node.Last[c])
+                    if (k.Last[c] > node.LastVariable.Borrowed[c])
                     {
                         node.At(300); // PbftService.mommie:300
                         node.ReplyStatements.Publish(
@@ -2298,7 +2283,7 @@ internal sealed class ReplicaTransferMatch(ReplicaCore node, Group<Checkpoint, C
                 node.At(303); // PbftService.mommie:303
                 node.Last =
                     (from c in node.Constants.C
-                        select (c, Integers.Max(node.Last[c], k.Last.GetValueOrDefault(c, 0L)))).ToValueMap();
+                        select (c, Integers.Max(node.LastVariable.Borrowed[c], k.Last.GetValueOrDefault(c, 0L)))).ToValueMap();
                 node.At(304); // PbftService.mommie:304
                 node.Answers = k.Answers;
                 node.At(305); // PbftService.mommie:305
@@ -2306,20 +2291,22 @@ internal sealed class ReplicaTransferMatch(ReplicaCore node, Group<Checkpoint, C
                 node.At(188); // PbftService.mommie:188
                 node.RequestStatements.Retire(
                     7,
-                    said => said.Record.Stamp <= node.Last[said.Record.Client],
+                    said => said.Record.Stamp <= node.LastVariable.Borrowed[said.Record.Client],
                     false
                 );
                 node.At(189); // PbftService.mommie:189
                 node.ForwardStatements.Retire(
                     8,
-                    said => said.Record.Stamp <= node.Last[said.Record.Client],
+                    said => said.Record.Stamp <= node.LastVariable.Borrowed[said.Record.Client],
                     false
                 );
                 node.At(190); // PbftService.mommie:190
                 node.ReplyStatements.RetireOf(
                     node.Me,
                     9,
-                    said => said.Issuer == node.Me && said.Record.Stamp < node.Last[said.Record.Client],
+                    said =>
+                        said.Issuer == node.Me
+                            && said.Record.Stamp < node.LastVariable.Borrowed[said.Record.Client],
                     false
                 );
                 node.At(307); // PbftService.mommie:307
@@ -2512,34 +2499,34 @@ internal sealed class ReplicaForwardRequestMatch(ReplicaCore node, Held<Request>
                 return;
             }
 
-            if (!given1.Said.Auditors.ContainsAll(node.Constants.R))
+            if (!given1.HasAuditors(node.Constants.R))
             {
                 return;
             }
 
-            if (!node.Constants.C.Contains(given1.Said.Issuer))
+            if (!given1.HasIssuerIn(node.Constants.C))
             {
                 return;
             }
 
-            if (given1.Said.Record.Client != given1.Said.Issuer)
+            if (given1.Record.Client != given1.Issuer)
             {
                 return;
             }
 
-            if (q.Stamp <= node.Last[c])
+            if (q.Stamp <= node.LastVariable.Borrowed[c])
             {
-                node.LastBound.Add(this, c, q.Stamp);
+                node.LastVariableBound.Add(this, c, q.Stamp);
                 return;
             }
 
-            if (q.Stamp > node.Last[c] + 1L)
+            if (q.Stamp > node.LastVariable.Borrowed[c] + 1L)
             {
                 node.ValueBound.Add(this, c, q.Stamp);
                 return;
             }
 
-            if (q.Stamp <= node.Forwarded.GetValueOrDefault(c, 0L))
+            if (q.Stamp <= node.ForwardedVariable.Borrowed.GetValueOrDefault(c, 0L))
             {
                 node.ValueBound_______.Add(this, c, q.Stamp);
                 return;
@@ -2563,7 +2550,7 @@ internal sealed class ReplicaForwardRequestMatch(ReplicaCore node, Held<Request>
                 return;
             }
 
-            node.LastBound_.Add(this, c, q.Stamp);
+            node.LastVariableBound_.Add(this, c, q.Stamp);
             node.ValueBound_____.Add(this, c, q.Stamp);
             node.ValueBound______.Add(this, c, q.Stamp);
             WaitFor(node.ViewChanges);
@@ -2576,7 +2563,7 @@ internal sealed class ReplicaForwardRequestMatch(ReplicaCore node, Held<Request>
         checked
         {
             node.At(332); // PbftService.mommie:332
-            node.Forwarded = node.Forwarded.Set(c, q.Stamp);
+            node.ForwardedVariable.Set(c, q.Stamp);
             node.At(333); // PbftService.mommie:333
             node.ForwardStatements.Publish(
                 ValueSet.Singleton(PbftServiceFunctions.Primary(node, v)),
@@ -2643,17 +2630,17 @@ internal sealed class ReplicaRequestTimeoutMatch(ReplicaCore node, Held<Request>
                 return;
             }
 
-            if (!given1.Said.Auditors.ContainsAll(node.Constants.R))
+            if (!given1.HasAuditors(node.Constants.R))
             {
                 return;
             }
 
-            if (!node.Constants.C.Contains(given1.Said.Issuer))
+            if (!given1.HasIssuerIn(node.Constants.C))
             {
                 return;
             }
 
-            if (given1.Said.Record.Client != given1.Said.Issuer)
+            if (given1.Record.Client != given1.Issuer)
             {
                 return;
             }
@@ -2664,13 +2651,13 @@ internal sealed class ReplicaRequestTimeoutMatch(ReplicaCore node, Held<Request>
                 return;
             }
 
-            if (q.Stamp <= node.Last[c])
+            if (q.Stamp <= node.LastVariable.Borrowed[c])
             {
-                node.LastBound.Add(this, c, q.Stamp);
+                node.LastVariableBound.Add(this, c, q.Stamp);
                 return;
             }
 
-            if (q.Stamp > node.Last[c] + 1L)
+            if (q.Stamp > node.LastVariable.Borrowed[c] + 1L)
             {
                 node.ValueBound.Add(this, c, q.Stamp);
                 return;
@@ -2694,7 +2681,7 @@ internal sealed class ReplicaRequestTimeoutMatch(ReplicaCore node, Held<Request>
                 return;
             }
 
-            node.LastBound_.Add(this, c, q.Stamp);
+            node.LastVariableBound_.Add(this, c, q.Stamp);
             node.ValueBound_____.Add(this, c, q.Stamp);
             WaitFor(node.ViewChanges, node.ActiveChanges, node.SuspectedChanges);
         }
@@ -2764,7 +2751,7 @@ internal sealed class ReplicaNewViewTimeoutMatch(ReplicaCore node)
     {
         checked
         {
-            if (node.Active && !node.Locked.ContainsKey(node.Applied + 1L))
+            if (node.Active && !node.LockedVariable.Borrowed.ContainsKey(node.Applied + 1L))
             {
                 WaitFor(node.ActiveChanges, node.LockedChanges, node.AppliedChanges);
                 return;
@@ -3017,7 +3004,8 @@ internal sealed class ReplicaLeaveMatch(ReplicaCore node, Group<Suspect, Suspect
                 Auditors.Of(node.Constants.R),
                 new ViewChange(node.View, node.Stable, ReplicaFunctions.Report(node)),
                 [
-                    .. (from p in (from n in node.Prepared.Domain select node.Prepared[n]).ToValueSet()
+                    .. (from p in (from n in node.PreparedVariable.Borrowed.Domain
+                            select node.PreparedVariable.Borrowed[n]).ToValueSet()
                         from cited in node.PrepareStatements.CitedWith<Prepare>(
                             -1,
                             whole => whole,
@@ -3043,7 +3031,8 @@ internal sealed class ReplicaLeaveMatch(ReplicaCore node, Group<Suspect, Suspect
             node.PrepareStatements.Retire(
                 18,
                 said =>
-                    node.Prepared.ContainsKey(said.Record.N) && said.Record.V < node.Prepared[said.Record.N].V,
+                    node.PreparedVariable.Borrowed.ContainsKey(said.Record.N)
+                        && said.Record.V < node.PreparedVariable.Borrowed[said.Record.N].V,
                 false
             );
             node.At(386); // PbftService.mommie:386
@@ -3237,17 +3226,17 @@ internal sealed class ReplicaEnterNewViewMatch(ReplicaCore node, Held<NewView> g
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (given1.Said.Issuer != PbftServiceFunctions.Primary(node, given1.Said.Record.V))
+            if (given1.Issuer != PbftServiceFunctions.Primary(node, given1.Record.V))
             {
                 return;
             }
 
-            if (given1.Said.Record.V != node.View)
+            if (given1.Record.V != node.View)
             {
                 WaitFor(node.ViewChanges);
                 return;
@@ -3382,7 +3371,7 @@ internal sealed class ReplicaReprepareMatch(ReplicaCore node, Group<Prepare, Pre
                 return;
             }
 
-            if (p.V != node.Locked.GetValueOrDefault(p.N, Integers.Subtract(0L, 1L)))
+            if (p.V != node.LockedVariable.Borrowed.GetValueOrDefault(p.N, Integers.Subtract(0L, 1L)))
             {
                 WaitFor(node.LockedChanges);
                 return;

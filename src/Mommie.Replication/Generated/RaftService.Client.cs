@@ -72,8 +72,8 @@ internal sealed class ClientCore : NodeCore, IClient
         ReplyByRecord = ReplyStatements.GroupBy(whole => whole);
         CompletedBound =
             new(this, each => checked(this.Completed), (own, now) => own > now, true, CompletedChanges);
-        SubmitTransition = new(this, "Submit", 71);
-        AcceptTransition = new(this, "Accept", 81);
+        SubmitTransition = new(this, "Submit", 71) { HasOneInstance = true };
+        AcceptTransition = new(this, "Accept", 81) { HasOneInstance = true };
         SubmitCalls.Opened = OnSubmitCalls;
         ReplyByRecord.Opened = OnReplyByRecord;
         ReplyStatements.CollectWhen(

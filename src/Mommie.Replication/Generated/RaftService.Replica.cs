@@ -233,6 +233,13 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         SeenChanges = new(this);
         SentChanges = new(this);
         AckedChanges = new(this);
+        PolledVariable = new(this, PolledChanges);
+        LastVariable = new(this, LastChanges);
+        AnswersVariable = new(this, AnswersChanges);
+        SettledVariable = new(this, SettledChanges);
+        SeenVariable = new(this, SeenChanges);
+        SentVariable = new(this, SentChanges);
+        AckedVariable = new(this, AckedChanges);
         RequestStatements =
             Hold(new StatementTable<Request>(this, 0, formats.Request) { SharesOwnRecords = true, CanBeSaid = CanBeSaidRequest });
         ReplyStatements =
@@ -257,11 +264,11 @@ internal sealed class ReplicaCore : NodeCore, IReplica
             Hold(new StatementTable<Appended>(this, 11, formats.Appended) { RetiresOwn = true, SharesOwnRecords = true, CanBeSaid = CanBeSaidAppended });
         PreVoteByRecord = PreVoteStatements.GroupBy(whole => whole);
         VoteByRecord = VoteStatements.GroupBy(whole => whole);
-        PolledBound =
+        PolledVariableBound =
             new(
                 this,
-                () => this.Polled,
-                each => checked(this.Polled[each]),
+                this.PolledVariable,
+                each => checked(this.PolledVariable.Borrowed[each]),
                 (own, now) => own > now,
                 true,
                 PolledChanges
@@ -271,26 +278,26 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         ValueBound =
             new(
                 this,
-                () => this.Seen,
-                each => checked(this.Seen.GetValueOrDefault(each, 0L)),
+                this.SeenVariable,
+                each => checked(this.SeenVariable.Borrowed.GetValueOrDefault(each, 0L)),
                 (own, now) => own > now,
                 true,
                 SeenChanges
             );
-        SettledBound =
+        SettledVariableBound =
             new(
                 this,
-                () => this.Settled,
-                each => checked(this.Settled[each]),
+                this.SettledVariable,
+                each => checked(this.SettledVariable.Borrowed[each]),
                 (own, now) => own > now,
                 true,
                 SettledChanges
             );
-        LastBound =
+        LastVariableBound =
             new(
                 this,
-                () => this.Last,
-                each => checked(this.Last[each]),
+                this.LastVariable,
+                each => checked(this.LastVariable.Borrowed[each]),
                 (own, now) => own > now,
                 true,
                 LastChanges
@@ -300,47 +307,57 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         ValueBound_ =
             new(
                 this,
-                () => this.Acked,
-                each => checked(this.Acked.GetValueOrDefault(each, 0L)),
+                this.AckedVariable,
+                each => checked(this.AckedVariable.Borrowed.GetValueOrDefault(each, 0L)),
                 (own, now) => own > now,
                 true,
                 AckedChanges
             );
-        LastBound_ =
+        LastVariableBound_ =
             new(
                 this,
-                () => this.Last,
-                each => checked(this.Last[each]),
+                this.LastVariable,
+                each => checked(this.LastVariable.Borrowed[each]),
                 (own, now) => own <= now,
                 false,
                 LastChanges
             );
-        LastBound__ =
+        LastVariableBound__ =
             new(
                 this,
-                () => this.Last,
-                each => checked(this.Last[each]),
+                this.LastVariable,
+                each => checked(this.LastVariable.Borrowed[each]),
                 (own, now) => own >= now,
                 true,
                 LastChanges
             );
         TimeoutTransition = new(this, "Timeout", 207, isDelayed: true);
-        GrantPreVoteTransition = new(this, "GrantPreVote", 225);
-        CampaignTransition = new(this, "Campaign", 238);
-        GrantVoteTransition = new(this, "GrantVote", 243);
-        LeadTransition = new(this, "Lead", 254);
+        GrantPreVoteTransition = new(this, "GrantPreVote", 225) { HasOneInstance = true };
+        CampaignTransition = new(this, "Campaign", 238) { HasOneInstance = true };
+        GrantVoteTransition = new(this, "GrantVote", 243) { HasOneInstance = true };
+        LeadTransition = new(this, "Lead", 254) { HasOneInstance = true };
         TickTransition = new(this, "Tick", 266, isDelayed: true) { IsPeriodic = true };
-        FollowTransition = new(this, "Follow", 275);
-        TrackTransition = new(this, "Track", 290);
+        FollowTransition = new(this, "Follow", 275) { HasOneInstance = true };
+        TrackTransition = new(this, "Track", 290) { HasOneInstance = true };
         AssignTransition = new(this, "Assign", 305);
         ReplicateTransition = new(this, "Replicate", 312);
         SendSnapshotTransition = new(this, "SendSnapshot", 326);
-        ExtendTransition = new(this, "Extend", 339);
-        InstallSnapshotTransition = new(this, "InstallSnapshot", 349);
-        AdvanceTransition = new(this, "Advance", 364);
+        ExtendTransition = new(this, "Extend", 339) { HasOneInstance = true };
+        InstallSnapshotTransition = new(this, "InstallSnapshot", 349) { HasOneInstance = true };
+        AdvanceTransition = new(this, "Advance", 364) { HasOneInstance = true };
         CommitTransition = new(this, "Commit", 375);
-        AnswerTransition = new(this, "Answer", 383);
-        SettleTransition = new(this, "Settle", 389);
+        AnswerTransition = new(this, "Answer", 383) { HasOneInstance = true };
+        SettleTransition = new(this, "Settle", 389) { HasOneInstance = true };
+        GrantPreVoteTransition.RecreateWith<RequestPreVote>(each => new ReplicaGrantPreVoteMatch(this, each));
+        GrantVoteTransition.RecreateWith<RequestVote>(each => new ReplicaGrantVoteMatch(this, each));
+        FollowTransition.RecreateWith<Heartbeat>(each => new ReplicaFollowMatch(this, each));
+        TrackTransition.RecreateWith<Alive>(each => new ReplicaTrackMatch(this, each));
+        AssignTransition.RecreateWith<Request>(each => new ReplicaAssignMatch(this, each));
+        ExtendTransition.RecreateWith<Append>(each => new ReplicaExtendMatch(this, each));
+        InstallSnapshotTransition.RecreateWith<Install>(each => new ReplicaInstallSnapshotMatch(this, each));
+        AdvanceTransition.RecreateWith<Appended>(each => new ReplicaAdvanceMatch(this, each));
+        AnswerTransition.RecreateWith<Request>(each => new ReplicaAnswerMatch(this, each));
+        SettleTransition.RecreateWith<Request>(each => new ReplicaSettleMatch(this, each));
         RequestPreVoteStatements.Arrived = OnRequestPreVoteStatements;
         PreVoteByRecord.Opened = OnPreVoteByRecord;
         RequestVoteStatements.Arrived = OnRequestVoteStatements;
@@ -356,7 +373,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
                 checked(
                     each.Record.Term < this.Term
                         || (each.Record.Term <= this.Term
-                            && each.Record.N <= this.Seen.GetValueOrDefault(each.Issuer, 0L))
+                            && each.Record.N <= this.SeenVariable.Borrowed.GetValueOrDefault(each.Issuer, 0L))
                 ),
             keepsOwn: true
         );
@@ -373,7 +390,8 @@ internal sealed class ReplicaCore : NodeCore, IReplica
                 checked(
                     each.Record.Term < this.Term
                         || (each.Record.Term <= this.Term
-                            && each.Record.Index <= this.Acked.GetValueOrDefault(each.Issuer, 0L))
+                            && each.Record.Index
+                                <= this.AckedVariable.Borrowed.GetValueOrDefault(each.Issuer, 0L))
                 ),
             keepsOwn: true
         );
@@ -406,20 +424,25 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         RequestStatements.CollectWhen(
             each =>
                 checked(
-                    ((this.Settled.ContainsKey(each.Issuer)
-                                && each.Record.Stamp <= this.Settled[each.Issuer])
-                            || (this.Last.ContainsKey(each.Issuer) && each.Record.Stamp <= this.Last[each.Issuer]))
-                        && ((this.Settled.ContainsKey(each.Issuer)
-                                && each.Record.Stamp <= this.Settled[each.Issuer])
-                            || (this.Last.ContainsKey(each.Issuer) && each.Record.Stamp < this.Last[each.Issuer]))
-                        && (this.Settled.ContainsKey(each.Issuer)
-                            && each.Record.Stamp - 1L <= this.Settled[each.Issuer])
+                    ((this.SettledVariable.Borrowed.ContainsKey(each.Issuer)
+                                && each.Record.Stamp <= this.SettledVariable.Borrowed[each.Issuer])
+                            || (this.LastVariable.Borrowed.ContainsKey(each.Issuer)
+                                && each.Record.Stamp <= this.LastVariable.Borrowed[each.Issuer]))
+                        && ((this.SettledVariable.Borrowed.ContainsKey(each.Issuer)
+                                && each.Record.Stamp <= this.SettledVariable.Borrowed[each.Issuer])
+                            || (this.LastVariable.Borrowed.ContainsKey(each.Issuer)
+                                && each.Record.Stamp < this.LastVariable.Borrowed[each.Issuer]))
+                        && (this.SettledVariable.Borrowed.ContainsKey(each.Issuer)
+                            && each.Record.Stamp - 1L <= this.SettledVariable.Borrowed[each.Issuer])
                 ),
             keepsOwn: false
         );
         RequestPreVoteStatements.CollectWhen(
             each =>
-                checked(this.Polled.ContainsKey(each.Issuer) && each.Record.Round <= this.Polled[each.Issuer]),
+                checked(
+                    this.PolledVariable.Borrowed.ContainsKey(each.Issuer)
+                        && each.Record.Round <= this.PolledVariable.Borrowed[each.Issuer]
+                ),
             keepsOwn: true
         );
         RequestVoteStatements.CollectWhen(
@@ -449,7 +472,10 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         );
         GrantPreVoteTransition.CollectWhen(
             each =>
-                checked(this.Polled.ContainsKey(each.Item1) && each.Item2.Round <= this.Polled[each.Item1])
+                checked(
+                    this.PolledVariable.Borrowed.ContainsKey(each.Item1)
+                        && each.Item2.Round <= this.PolledVariable.Borrowed[each.Item1]
+                )
         );
         CampaignTransition.CollectWhen(
             each =>
@@ -487,15 +513,17 @@ internal sealed class ReplicaCore : NodeCore, IReplica
                 checked(
                     each.Item2.Term < this.Term
                         || (each.Item2.Term <= this.Term
-                            && each.Item2.N <= this.Seen.GetValueOrDefault(each.Item1, 0L))
+                            && each.Item2.N <= this.SeenVariable.Borrowed.GetValueOrDefault(each.Item1, 0L))
                 )
         );
         AssignTransition.CollectWhen(
             each =>
                 checked(
                     each.Item3 < this.Term
-                        || (this.Settled.ContainsKey(each.Item1) && each.Item2.Stamp <= this.Settled[each.Item1])
-                        || (this.Last.ContainsKey(each.Item1) && each.Item2.Stamp <= this.Last[each.Item1])
+                        || (this.SettledVariable.Borrowed.ContainsKey(each.Item1)
+                            && each.Item2.Stamp <= this.SettledVariable.Borrowed[each.Item1])
+                        || (this.LastVariable.Borrowed.ContainsKey(each.Item1)
+                            && each.Item2.Stamp <= this.LastVariable.Borrowed[each.Item1])
                 )
         );
         ReplicateTransition.CollectWhen(each => checked(each.Item1 < this.Term || each.Item3 < this.Base));
@@ -519,21 +547,24 @@ internal sealed class ReplicaCore : NodeCore, IReplica
                 checked(
                     each.Item2.Term < this.Term
                         || (each.Item2.Term <= this.Term
-                            && each.Item2.Index <= this.Acked.GetValueOrDefault(each.Item1, 0L))
+                            && each.Item2.Index <= this.AckedVariable.Borrowed.GetValueOrDefault(each.Item1, 0L))
                 )
         );
         CommitTransition.CollectWhen(each => checked(each <= this.Applied));
         AnswerTransition.CollectWhen(
             each =>
                 checked(
-                    (this.Settled.ContainsKey(each.Item1) && each.Item2.Stamp <= this.Settled[each.Item1])
-                        || (this.Last.ContainsKey(each.Item1) && each.Item2.Stamp < this.Last[each.Item1])
+                    (this.SettledVariable.Borrowed.ContainsKey(each.Item1)
+                            && each.Item2.Stamp <= this.SettledVariable.Borrowed[each.Item1])
+                        || (this.LastVariable.Borrowed.ContainsKey(each.Item1)
+                            && each.Item2.Stamp < this.LastVariable.Borrowed[each.Item1])
                 )
         );
         SettleTransition.CollectWhen(
             each =>
                 checked(
-                    this.Settled.ContainsKey(each.Item1) && each.Item2.Stamp - 1L <= this.Settled[each.Item1]
+                    this.SettledVariable.Borrowed.ContainsKey(each.Item1)
+                        && each.Item2.Stamp - 1L <= this.SettledVariable.Borrowed[each.Item1]
                 )
         );
         var state = base.DeclareState();
@@ -821,13 +852,9 @@ internal sealed class ReplicaCore : NodeCore, IReplica
     /// <inheritdoc/>
     public ValueMap<Principal, long> Polled
     {
-        get;
-        set
-        {
-            field = value;
-            PolledChanges.Changed();
-        }
-    } = default!;
+        get => PolledVariable.Value;
+        set => PolledVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public ValueSeq<Entry> Log
@@ -899,68 +926,44 @@ internal sealed class ReplicaCore : NodeCore, IReplica
     /// <inheritdoc/>
     public ValueMap<Principal, long> Last
     {
-        get;
-        set
-        {
-            field = value;
-            LastChanges.Changed();
-        }
-    } = default!;
+        get => LastVariable.Value;
+        set => LastVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public ValueMap<Principal, Result> Answers
     {
-        get;
-        set
-        {
-            field = value;
-            AnswersChanges.Changed();
-        }
-    } = default!;
+        get => AnswersVariable.Value;
+        set => AnswersVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public ValueMap<Principal, long> Settled
     {
-        get;
-        set
-        {
-            field = value;
-            SettledChanges.Changed();
-        }
-    } = default!;
+        get => SettledVariable.Value;
+        set => SettledVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public ValueMap<Principal, long> Seen
     {
-        get;
-        set
-        {
-            field = value;
-            SeenChanges.Changed();
-        }
-    } = default!;
+        get => SeenVariable.Value;
+        set => SeenVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public ValueMap<Principal, long> Sent
     {
-        get;
-        set
-        {
-            field = value;
-            SentChanges.Changed();
-        }
-    } = default!;
+        get => SentVariable.Value;
+        set => SentVariable.Value = value;
+    }
 
     /// <inheritdoc/>
     public ValueMap<Principal, long> Acked
     {
-        get;
-        set
-        {
-            field = value;
-            AckedChanges.Changed();
-        }
-    } = default!;
+        get => AckedVariable.Value;
+        set => AckedVariable.Value = value;
+    }
 
     internal Waits TermChanges { get; }
 
@@ -996,6 +999,20 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     internal Waits AckedChanges { get; }
 
+    internal MapVariable<Principal, long> PolledVariable { get; }
+
+    internal MapVariable<Principal, long> LastVariable { get; }
+
+    internal MapVariable<Principal, Result> AnswersVariable { get; }
+
+    internal MapVariable<Principal, long> SettledVariable { get; }
+
+    internal MapVariable<Principal, long> SeenVariable { get; }
+
+    internal MapVariable<Principal, long> SentVariable { get; }
+
+    internal MapVariable<Principal, long> AckedVariable { get; }
+
     internal StatementTable<Request> RequestStatements { get; }
 
     internal StatementTable<Reply> ReplyStatements { get; }
@@ -1022,7 +1039,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     internal GroupTable<Vote, Vote> VoteByRecord { get; }
 
-    internal Thresholds<Principal> PolledBound { get; }
+    internal Thresholds<Principal> PolledVariableBound { get; }
 
     internal Thresholds<bool> BeatBound { get; }
 
@@ -1030,17 +1047,17 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     internal Thresholds<Principal> ValueBound { get; }
 
-    internal Thresholds<Principal> SettledBound { get; }
+    internal Thresholds<Principal> SettledVariableBound { get; }
 
-    internal Thresholds<Principal> LastBound { get; }
+    internal Thresholds<Principal> LastVariableBound { get; }
 
     internal Thresholds<bool> MatchedBound { get; }
 
     internal Thresholds<Principal> ValueBound_ { get; }
 
-    internal Thresholds<Principal> LastBound_ { get; }
+    internal Thresholds<Principal> LastVariableBound_ { get; }
 
-    internal Thresholds<Principal> LastBound__ { get; }
+    internal Thresholds<Principal> LastVariableBound__ { get; }
 
     internal Transition<(long, long, long)> TimeoutTransition { get; }
 
@@ -1251,18 +1268,11 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         savedVoted = Voted;
         savedBeat = Beat;
         savedRound = Round;
-        savedPolled = Polled;
         savedLog = Log;
         savedBase = Base;
         savedBaseTerm = BaseTerm;
         savedApplied = Applied;
         savedMatched = Matched;
-        savedLast = Last;
-        savedAnswers = Answers;
-        savedSettled = Settled;
-        savedSeen = Seen;
-        savedSent = Sent;
-        savedAcked = Acked;
     }
 
     /// <inheritdoc/>
@@ -1273,18 +1283,18 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         Voted = savedVoted;
         Beat = savedBeat;
         Round = savedRound;
-        Polled = savedPolled;
+        PolledVariable.Undo();
         Log = savedLog;
         Base = savedBase;
         BaseTerm = savedBaseTerm;
         Applied = savedApplied;
         Matched = savedMatched;
-        Last = savedLast;
-        Answers = savedAnswers;
-        Settled = savedSettled;
-        Seen = savedSeen;
-        Sent = savedSent;
-        Acked = savedAcked;
+        LastVariable.Undo();
+        AnswersVariable.Undo();
+        SettledVariable.Undo();
+        SeenVariable.Undo();
+        SentVariable.Undo();
+        AckedVariable.Undo();
     }
 
     private long savedTerm = default!;
@@ -1297,8 +1307,6 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     private long savedRound = default!;
 
-    private ValueMap<Principal, long> savedPolled = default!;
-
     private ValueSeq<Entry> savedLog = default!;
 
     private long savedBase = default!;
@@ -1308,18 +1316,6 @@ internal sealed class ReplicaCore : NodeCore, IReplica
     private long savedApplied = default!;
 
     private long savedMatched = default!;
-
-    private ValueMap<Principal, long> savedLast = default!;
-
-    private ValueMap<Principal, Result> savedAnswers = default!;
-
-    private ValueMap<Principal, long> savedSettled = default!;
-
-    private ValueMap<Principal, long> savedSeen = default!;
-
-    private ValueMap<Principal, long> savedSent = default!;
-
-    private ValueMap<Principal, long> savedAcked = default!;
 
     private void OnRequestPreVoteStatements(Held<RequestPreVote> said)
     {
@@ -1602,19 +1598,19 @@ internal sealed class ReplicaGrantPreVoteMatch(ReplicaCore node, Held<RequestPre
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (!node.Constants.R.Contains(given1.Said.Issuer))
+            if (!given1.HasIssuerIn(node.Constants.R))
             {
                 return;
             }
 
-            if (r.Round <= node.Polled[p])
+            if (r.Round <= node.PolledVariable.Borrowed[p])
             {
-                node.PolledBound.Add(this, p, r.Round);
+                node.PolledVariableBound.Add(this, p, r.Round);
                 return;
             }
 
@@ -1631,7 +1627,7 @@ internal sealed class ReplicaGrantPreVoteMatch(ReplicaCore node, Held<RequestPre
         checked
         {
             node.At(229); // RaftService.mommie:229
-            node.Polled = node.Polled.Set(p, r.Round);
+            node.PolledVariable.Set(p, r.Round);
             node.At(230); // RaftService.mommie:230
             long t = r.Term;
             node.At(134); // RaftService.mommie:134
@@ -1853,12 +1849,12 @@ internal sealed class ReplicaGrantVoteMatch(ReplicaCore node, Held<RequestVote> 
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (!node.Constants.R.Contains(given1.Said.Issuer))
+            if (!given1.HasIssuerIn(node.Constants.R))
             {
                 return;
             }
@@ -2137,12 +2133,12 @@ internal sealed class ReplicaFollowMatch(ReplicaCore node, Held<Heartbeat> given
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (!node.Constants.R.Contains(given1.Said.Issuer))
+            if (!given1.HasIssuerIn(node.Constants.R))
             {
                 return;
             }
@@ -2224,14 +2220,14 @@ internal sealed class ReplicaFollowMatch(ReplicaCore node, Held<Heartbeat> given
                         node.At(191); // RaftService.mommie:191
                         Request q = e.Request.Value;
                         node.At(192); // RaftService.mommie:192
-                        if (q.Stamp > node.Last[q.Client])
+                        if (q.Stamp > node.LastVariable.Borrowed[q.Client])
                         {
                             node.At(193); // RaftService.mommie:193
                             Result res = node.Application.Execute(q.Client, q.Op);
                             node.At(194); // RaftService.mommie:194
-                            node.Last = node.Last.Set(q.Client, q.Stamp);
+                            node.LastVariable.Set(q.Client, q.Stamp);
                             node.At(195); // RaftService.mommie:195
-                            node.Answers = node.Answers.Set(q.Client, res);
+                            node.AnswersVariable.Set(q.Client, res);
                         }
                     }
                 }
@@ -2240,9 +2236,9 @@ internal sealed class ReplicaFollowMatch(ReplicaCore node, Held<Heartbeat> given
                 long needed =
                     Integers.Min(
                         ValueSet.Of<long>(node.Applied).Union(
-                            (from f in node.Sent.Domain
+                            (from f in node.SentVariable.Borrowed.Domain
                                 where ReplicaFunctions.HeardWithin(node, f, 4L * node.Constants.Patience)
-                                select node.Sent[f]).ToValueSet()
+                                select node.SentVariable.Borrowed[f]).ToValueSet()
                         )
                     );
                 node.At(177); // RaftService.mommie:177
@@ -2315,12 +2311,12 @@ internal sealed class ReplicaTrackMatch(ReplicaCore node, Held<Alive> given1)
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (!node.Constants.R.Contains(given1.Said.Issuer))
+            if (!given1.HasIssuerIn(node.Constants.R))
             {
                 return;
             }
@@ -2337,7 +2333,7 @@ internal sealed class ReplicaTrackMatch(ReplicaCore node, Held<Alive> given1)
                 return;
             }
 
-            if (a.N <= node.Seen.GetValueOrDefault(f, 0L))
+            if (a.N <= node.SeenVariable.Borrowed.GetValueOrDefault(f, 0L))
             {
                 node.ValueBound.Add(this, f, a.N);
                 return;
@@ -2356,14 +2352,17 @@ internal sealed class ReplicaTrackMatch(ReplicaCore node, Held<Alive> given1)
         checked
         {
             node.At(294); // RaftService.mommie:294
-            node.Seen = node.Seen.Set(f, a.N);
+            node.SeenVariable.Set(f, a.N);
             node.At(295); // RaftService.mommie:295
-            if (!node.Sent.ContainsKey(f))
+            if (!node.SentVariable.Borrowed.ContainsKey(f))
             {
                 node.At(296); // RaftService.mommie:296
-                node.Sent = node.Sent.Set(f, a.Matched);
+                node.SentVariable.Set(f, a.Matched);
                 node.At(297); // RaftService.mommie:297
-                node.Acked = node.Acked.Set(f, Integers.Max(node.Acked.GetValueOrDefault(f, 0L), a.Matched));
+                node.AckedVariable.Set(
+                    f,
+                    Integers.Max(node.AckedVariable.Borrowed.GetValueOrDefault(f, 0L), a.Matched)
+                );
             }
 
             node.At(299); // RaftService.mommie:299
@@ -2407,17 +2406,17 @@ internal sealed class ReplicaAssignMatch(ReplicaCore node, Held<Request> given1)
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (!node.Constants.C.Contains(given1.Said.Issuer))
+            if (!given1.HasIssuerIn(node.Constants.C))
             {
                 return;
             }
 
-            if (given1.Said.Record.Client != given1.Said.Issuer)
+            if (given1.Record.Client != given1.Issuer)
             {
                 return;
             }
@@ -2428,15 +2427,15 @@ internal sealed class ReplicaAssignMatch(ReplicaCore node, Held<Request> given1)
                 return;
             }
 
-            if (q.Stamp <= node.Settled[c])
+            if (q.Stamp <= node.SettledVariable.Borrowed[c])
             {
-                node.SettledBound.Add(this, c, q.Stamp);
+                node.SettledVariableBound.Add(this, c, q.Stamp);
                 return;
             }
 
-            if (q.Stamp <= node.Last[c])
+            if (q.Stamp <= node.LastVariable.Borrowed[c])
             {
-                node.LastBound.Add(this, c, q.Stamp);
+                node.LastVariableBound.Add(this, c, q.Stamp);
                 return;
             }
 
@@ -2507,12 +2506,12 @@ internal sealed class ReplicaReplicateMatch(ReplicaCore node)
             }
 
             t = node.Term;
-            foreach (Principal eachF in node.Sent.Domain)
+            foreach (Principal eachF in node.SentVariable.Borrowed.Domain)
             {
                 f = eachF;
                 try
                 {
-                    prev = node.Sent[f];
+                    prev = node.SentVariable.Borrowed[f];
                     if (prev < node.Base)
                     {
                         continue;
@@ -2523,9 +2522,10 @@ internal sealed class ReplicaReplicateMatch(ReplicaCore node)
                         continue;
                     }
 
-                    if (prev != node.Acked[f]
+                    if (prev != node.AckedVariable.Borrowed[f]
                         && !(prev + node.Constants.Batch <= ReplicaFunctions.LastIndex(node)
-                            && prev + node.Constants.Batch <= node.Acked[f] + node.Constants.Window))
+                            && prev + node.Constants.Batch
+                                <= node.AckedVariable.Borrowed[f] + node.Constants.Window))
                     {
                         continue;
                     }
@@ -2561,7 +2561,7 @@ internal sealed class ReplicaReplicateMatch(ReplicaCore node)
             ValueSeq<Entry> entries =
                 ValueSeq.Slice(node.Log, prev - node.Base, prev - node.Base + node.Constants.Batch);
             node.At(322); // RaftService.mommie:322
-            node.Sent = node.Sent.Set(f, prev + entries.Size);
+            node.SentVariable.Set(f, prev + entries.Size);
             node.At(323); // RaftService.mommie:323
             node.AppendStatements.Publish(
                 ValueSet.Singleton(f),
@@ -2615,12 +2615,12 @@ internal sealed class ReplicaSendSnapshotMatch(ReplicaCore node)
 
             t = node.Term;
             b = node.Base;
-            foreach (Principal eachF in node.Sent.Domain)
+            foreach (Principal eachF in node.SentVariable.Borrowed.Domain)
             {
                 f = eachF;
                 try
                 {
-                    if (node.Sent[f] >= b)
+                    if (node.SentVariable.Borrowed[f] >= b)
                     {
                         continue;
                     }
@@ -2658,7 +2658,7 @@ internal sealed class ReplicaSendSnapshotMatch(ReplicaCore node)
         checked
         {
             node.At(332); // RaftService.mommie:332
-            node.Sent = node.Sent.Set(f, node.Applied);
+            node.SentVariable.Set(f, node.Applied);
             node.At(333); // RaftService.mommie:333
             node.AppendStatements.RetireOf(
                 node.Me,
@@ -2731,12 +2731,12 @@ internal sealed class ReplicaExtendMatch(ReplicaCore node, Held<Append> given1)
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (!node.Constants.R.Contains(given1.Said.Issuer))
+            if (!given1.HasIssuerIn(node.Constants.R))
             {
                 return;
             }
@@ -2790,14 +2790,14 @@ internal sealed class ReplicaExtendMatch(ReplicaCore node, Held<Append> given1)
                         node.At(191); // RaftService.mommie:191
                         Request q = e.Request.Value;
                         node.At(192); // RaftService.mommie:192
-                        if (q.Stamp > node.Last[q.Client])
+                        if (q.Stamp > node.LastVariable.Borrowed[q.Client])
                         {
                             node.At(193); // RaftService.mommie:193
                             Result res = node.Application.Execute(q.Client, q.Op);
                             node.At(194); // RaftService.mommie:194
-                            node.Last = node.Last.Set(q.Client, q.Stamp);
+                            node.LastVariable.Set(q.Client, q.Stamp);
                             node.At(195); // RaftService.mommie:195
-                            node.Answers = node.Answers.Set(q.Client, res);
+                            node.AnswersVariable.Set(q.Client, res);
                         }
                     }
                 }
@@ -2806,9 +2806,9 @@ internal sealed class ReplicaExtendMatch(ReplicaCore node, Held<Append> given1)
                 long needed =
                     Integers.Min(
                         ValueSet.Of<long>(node.Applied).Union(
-                            (from f in node.Sent.Domain
+                            (from f in node.SentVariable.Borrowed.Domain
                                 where ReplicaFunctions.HeardWithin(node, f, 4L * node.Constants.Patience)
-                                select node.Sent[f]).ToValueSet()
+                                select node.SentVariable.Borrowed[f]).ToValueSet()
                         )
                     );
                 node.At(177); // RaftService.mommie:177
@@ -2898,12 +2898,12 @@ internal sealed class ReplicaInstallSnapshotMatch(ReplicaCore node, Held<Install
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (!node.Constants.R.Contains(given1.Said.Issuer))
+            if (!given1.HasIssuerIn(node.Constants.R))
             {
                 return;
             }
@@ -2949,7 +2949,7 @@ internal sealed class ReplicaInstallSnapshotMatch(ReplicaCore node, Held<Install
             node.Application.Restore(s.App);
             node.At(359); // RaftService.mommie:359
             node.Last =
-                (from c in node.Constants.C select (c, Integers.Max(node.Last[c], s.Last[c]))).ToValueMap();
+                (from c in node.Constants.C select (c, Integers.Max(node.LastVariable.Borrowed[c], s.Last[c]))).ToValueMap();
             node.At(360); // RaftService.mommie:360
             node.Answers = s.Answers;
             node.At(361); // RaftService.mommie:361
@@ -3016,12 +3016,12 @@ internal sealed class ReplicaAdvanceMatch(ReplicaCore node, Held<Appended> given
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (!node.Constants.R.Contains(given1.Said.Issuer))
+            if (!given1.HasIssuerIn(node.Constants.R))
             {
                 return;
             }
@@ -3032,7 +3032,7 @@ internal sealed class ReplicaAdvanceMatch(ReplicaCore node, Held<Appended> given
                 return;
             }
 
-            if (a.Index <= node.Acked.GetValueOrDefault(f, 0L))
+            if (a.Index <= node.AckedVariable.Borrowed.GetValueOrDefault(f, 0L))
             {
                 node.ValueBound_.Add(this, f, a.Index);
                 return;
@@ -3051,7 +3051,7 @@ internal sealed class ReplicaAdvanceMatch(ReplicaCore node, Held<Appended> given
         checked
         {
             node.At(368); // RaftService.mommie:368
-            node.Acked = node.Acked.Set(f, a.Index);
+            node.AckedVariable.Set(f, a.Index);
             node.At(369); // RaftService.mommie:369
             node.AppendedStatements.RetireOf(
                 f,
@@ -3117,7 +3117,7 @@ internal sealed class ReplicaCommitMatch(ReplicaCore node)
             }
 
             foreach (long eachI in ValueSet.Of<long>(ReplicaFunctions.LastIndex(node)).Union(
-                (from f in node.Acked.Domain select node.Acked[f]).ToValueSet()
+                (from f in node.AckedVariable.Borrowed.Domain select node.AckedVariable.Borrowed[f]).ToValueSet()
             ))
             {
                 i = eachI;
@@ -3182,14 +3182,14 @@ internal sealed class ReplicaCommitMatch(ReplicaCore node)
                         node.At(191); // RaftService.mommie:191
                         Request q = e.Request.Value;
                         node.At(192); // RaftService.mommie:192
-                        if (q.Stamp > node.Last[q.Client])
+                        if (q.Stamp > node.LastVariable.Borrowed[q.Client])
                         {
                             node.At(193); // RaftService.mommie:193
                             Result res = node.Application.Execute(q.Client, q.Op);
                             node.At(194); // RaftService.mommie:194
-                            node.Last = node.Last.Set(q.Client, q.Stamp);
+                            node.LastVariable.Set(q.Client, q.Stamp);
                             node.At(195); // RaftService.mommie:195
-                            node.Answers = node.Answers.Set(q.Client, res);
+                            node.AnswersVariable.Set(q.Client, res);
                         }
                     }
                 }
@@ -3198,9 +3198,9 @@ internal sealed class ReplicaCommitMatch(ReplicaCore node)
                 long needed =
                     Integers.Min(
                         ValueSet.Of<long>(node.Applied).Union(
-                            (from f_2 in node.Sent.Domain
+                            (from f_2 in node.SentVariable.Borrowed.Domain
                                 where ReplicaFunctions.HeardWithin(node, f_2, 4L * node.Constants.Patience)
-                                select node.Sent[f_2]).ToValueSet()
+                                select node.SentVariable.Borrowed[f_2]).ToValueSet()
                         )
                     );
                 node.At(177); // RaftService.mommie:177
@@ -3248,17 +3248,17 @@ internal sealed class ReplicaAnswerMatch(ReplicaCore node, Held<Request> given1)
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (!node.Constants.C.Contains(given1.Said.Issuer))
+            if (!given1.HasIssuerIn(node.Constants.C))
             {
                 return;
             }
 
-            if (given1.Said.Record.Client != given1.Said.Issuer)
+            if (given1.Record.Client != given1.Issuer)
             {
                 return;
             }
@@ -3269,21 +3269,21 @@ internal sealed class ReplicaAnswerMatch(ReplicaCore node, Held<Request> given1)
                 return;
             }
 
-            if (q.Stamp <= node.Settled[c])
+            if (q.Stamp <= node.SettledVariable.Borrowed[c])
             {
-                node.SettledBound.Add(this, c, q.Stamp);
+                node.SettledVariableBound.Add(this, c, q.Stamp);
                 return;
             }
 
-            if (q.Stamp > node.Last[c])
+            if (q.Stamp > node.LastVariable.Borrowed[c])
             {
-                node.LastBound_.Add(this, c, q.Stamp);
+                node.LastVariableBound_.Add(this, c, q.Stamp);
                 return;
             }
 
-            if (q.Stamp < node.Last[c])
+            if (q.Stamp < node.LastVariable.Borrowed[c])
             {
-                node.LastBound__.Add(this, c, q.Stamp);
+                node.LastVariableBound__.Add(this, c, q.Stamp);
                 return;
             }
 
@@ -3303,7 +3303,7 @@ internal sealed class ReplicaAnswerMatch(ReplicaCore node, Held<Request> given1)
             node.ReplyStatements.Publish(
                 ValueSet.Singleton(c),
                 Auditors.NoOne,
-                new Reply(c, q.Stamp, node.Answers[c]),
+                new Reply(c, q.Stamp, node.AnswersVariable.Borrowed[c]),
                 []
             );
         }
@@ -3337,22 +3337,22 @@ internal sealed class ReplicaSettleMatch(ReplicaCore node, Held<Request> given1)
                 return;
             }
 
-            if (!given1.Said.IsFor(node.Me))
+            if (!given1.IsForMe)
             {
                 return;
             }
 
-            if (!node.Constants.C.Contains(given1.Said.Issuer))
+            if (!given1.HasIssuerIn(node.Constants.C))
             {
                 return;
             }
 
-            if (given1.Said.Record.Client != given1.Said.Issuer)
+            if (given1.Record.Client != given1.Issuer)
             {
                 return;
             }
 
-            if (q.Stamp - 1L <= node.Settled[c])
+            if (q.Stamp - 1L <= node.SettledVariable.Borrowed[c])
             {
                 WaitFor(node.SettledChanges);
                 return;
@@ -3371,7 +3371,7 @@ internal sealed class ReplicaSettleMatch(ReplicaCore node, Held<Request> given1)
         checked
         {
             node.At(393); // RaftService.mommie:393
-            node.Settled = node.Settled.Set(c, Integers.Max(node.Settled[c], q.Stamp - 1L));
+            node.SettledVariable.Set(c, Integers.Max(node.SettledVariable.Borrowed[c], q.Stamp - 1L));
             node.At(394); // RaftService.mommie:394
             node.RequestStatements.RetireOf(
                 c,

@@ -8,8 +8,6 @@ namespace Mommie.Runtime.Nodes;
 /// </summary>
 public sealed class WireStatement : IEquatable<WireStatement>
 {
-    private readonly int hash;
-
     /// <summary>Makes a statement.</summary>
     /// <param name="issuer">Who vouches.</param>
     /// <param name="verifiers">Who is intended to verify it.</param>
@@ -23,16 +21,23 @@ public sealed class WireStatement : IEquatable<WireStatement>
         int recordType,
         ReadOnlyMemory<byte> record
     )
+        : this(issuer, verifiers, auditors, recordType, record, HashOf(record.Span)) { }
+
+    internal WireStatement(
+        Principal issuer,
+        ValueSet<Principal> verifiers,
+        Auditors auditors,
+        int recordType,
+        ReadOnlyMemory<byte> record,
+        int recordHash
+    )
     {
         Issuer = issuer;
         Verifiers = verifiers;
         Auditors = auditors;
         RecordType = recordType;
         Record = record;
-        var code = default(HashCode);
-        code.AddBytes(record.Span);
-        RecordHash = code.ToHashCode();
-        hash = HashCode.Combine(issuer, recordType, RecordHash);
+        RecordHash = recordHash;
     }
 
     /// <summary>Who vouches.</summary>
@@ -60,7 +65,7 @@ public sealed class WireStatement : IEquatable<WireStatement>
         ReferenceEquals(this, other)
         || (
             other is not null
-            && hash == other.hash
+            && RecordHash == other.RecordHash
             && RecordType == other.RecordType
             && Issuer == other.Issuer
             && HasRecordOf(other)
@@ -72,5 +77,12 @@ public sealed class WireStatement : IEquatable<WireStatement>
     public override bool Equals(object? obj) => Equals(obj as WireStatement);
 
     /// <inheritdoc/>
-    public override int GetHashCode() => hash;
+    public override int GetHashCode() => HashCode.Combine(Issuer, RecordType, RecordHash);
+
+    private static int HashOf(ReadOnlySpan<byte> record)
+    {
+        var code = default(HashCode);
+        code.AddBytes(record);
+        return code.ToHashCode();
+    }
 }

@@ -21,6 +21,9 @@ public readonly record struct Principal(string Name)
     /// <summary>The set of this principal alone; the same object each time.</summary>
     internal ValueSet<Principal> Singleton => name is null ? ValueSet.Of(this) : name.Singleton ??= ValueSet.Of(this);
 
+    /// <summary>A hash that is consecutive for principals that were named one after the other.</summary>
+    internal int Ordinal => name?.Ordinal ?? 0;
+
     /// <summary>Whether the names are equal.</summary>
     /// <param name="other">The other principal.</param>
     /// <returns>Whether they are the same principal.</returns>

@@ -17,9 +17,9 @@ internal sealed class PrincipalName
     private static readonly Lock Interning = new();
     private static int count;
 
-    private PrincipalName(string text, bool isInterned)
+    private PrincipalName(string text, int? ordinal)
     {
-        (Text, IsInterned) = (text, isInterned);
+        (Text, IsInterned) = (text, ordinal.HasValue);
         var hash = 2166136261;
         foreach (var letter in text)
         {
@@ -27,6 +27,7 @@ internal sealed class PrincipalName
         }
 
         Hash = unchecked((int)hash);
+        Ordinal = ordinal ?? Hash;
     }
 
     internal string Text { get; }
@@ -34,6 +35,9 @@ internal sealed class PrincipalName
     internal bool IsInterned { get; }
 
     internal int Hash { get; }
+
+    /// <summary>How many names were interned before it; the hash of one that is not interned.</summary>
+    internal int Ordinal { get; }
 
     /// <summary>The set of this principal alone, once it has been asked for.</summary>
     internal ValueSet<Principal>? Singleton { get; set; }
@@ -57,11 +61,10 @@ internal sealed class PrincipalName
 
             if (text.Length > MaxInternedLength || count == MaxInterned)
             {
-                return new(text, isInterned: false);
+                return new(text, ordinal: null);
             }
 
-            count++;
-            return Interned[text] = new(text, isInterned: true);
+            return Interned[text] = new(text, count++);
         }
     }
 }

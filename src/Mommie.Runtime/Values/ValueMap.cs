@@ -211,6 +211,32 @@ public sealed class ValueMap<TKey, TValue>
         return true;
     }
 
+    /// <summary>The position of a key, also of one that was removed; -1 if it has none.</summary>
+    internal int PositionOf(TKey key) => keys.IndexOf(key);
+
+    /// <summary>How many positions there are.</summary>
+    internal int Length => values.Count;
+
+    internal Option<TValue> At(int position) => position < values.Count ? values[position] : default;
+
+    /// <summary>As <see cref="Set"/>, for a <see cref="Nodes.Matching.MapVariable{TKey, TValue}"/>.</summary>
+    /// <param name="position">That of the key; <see cref="Length"/> for a new key.</param>
+    /// <param name="key">The key.</param>
+    /// <param name="value">Its new value.</param>
+    /// <param name="ownsLeaf">Whether the caller owns the position's leaf, and so this map. Afterwards it does.</param>
+    internal ValueMap<TKey, TValue> Update(int position, TKey key, TValue value, bool ownsLeaf)
+    {
+        var count = At(position).IsSome ? Count : Count + 1;
+        var entry = Option.Some(value);
+        var extended = position == values.Count ? keys.With(key, out _) : keys;
+        var updated = ownsLeaf ? values.SetInPlace(position, entry) : values.Set(position, entry, hasRoom: true);
+        return ownsLeaf && count == Count ? this : new(extended, updated, count);
+    }
+
+    /// <summary>A copy with the value that a position had before it was updated in place.</summary>
+    internal ValueMap<TKey, TValue> Restore(int position, Option<TValue> value) =>
+        new(keys, values.Set(position, value), Count);
+
     internal TKey KeyAt(int position) => keys.MemberAt(position);
 
     private bool Finds(Func<TKey, TValue, bool> condition, bool outcome)

@@ -34,6 +34,9 @@ public sealed class ValueSet<T> : IReadOnlyCollection<T>, IEquatable<ValueSet<T>
 
     internal SetParts<T> Parts => parts;
 
+    /// <summary>Whether the removal of one member makes the set anew.</summary>
+    internal bool IsRebuiltByRemoval => parts.Index is null || Count - 1 < parts.Length / 2;
+
     IEnumerable<object?> IValueCollection.Boxed => this.Cast<object?>();
 
     /// <summary>Whether two sets have the same members.</summary>
@@ -197,6 +200,35 @@ public sealed class ValueSet<T> : IReadOnlyCollection<T>, IEquatable<ValueSet<T>
         }
 
         return Or(builder.Parts);
+    }
+
+    /// <summary>As <see cref="Remove"/>, for a <see cref="Nodes.Matching.SetVariable{T}"/> whose set has an index.</summary>
+    /// <param name="position">The position of a member.</param>
+    /// <param name="ownsRemoved">Whether the caller owns the removed positions, and so this set. Afterwards it does.</param>
+    internal ValueSet<T> RemoveAt(int position, bool ownsRemoved)
+    {
+        var hasRoom = ownsRemoved && Positions.HasRoom(parts.Removed, position);
+        var removed = hasRoom ? parts.Removed! : Positions.Copy(parts.Removed, parts.Length);
+        Positions.Add(removed, position);
+        var sum = unchecked(parts.HashSum - SetParts<T>.Mix(SetParts<T>.HashOf(parts.Items[position])));
+        return new(parts with { Count = parts.Count - 1, Removed = removed, HashSum = sum });
+    }
+
+    /// <summary>A copy with the members that were removed in place.</summary>
+    internal ValueSet<T> Restore(List<int> positions)
+    {
+        if (parts.Removed is null)
+        {
+            return this;
+        }
+
+        var removed = Positions.Copy(parts.Removed, parts.Length);
+        foreach (var position in positions.Where(position => Positions.HasRoom(removed, position)))
+        {
+            Positions.Remove(removed, position);
+        }
+
+        return new(parts with { Removed = removed });
     }
 
     // Most often asked of two sets of principals that were listed alike.

@@ -3,18 +3,26 @@ namespace Mommie.Runtime.Wire;
 /// <summary>The principals of a system by number, and their numbers.</summary>
 public sealed class PrincipalTable
 {
-    private readonly Dictionary<Principal, int> numbers = [];
     private readonly Principal[] principals;
+    private readonly PrincipalMap<int> numbers;
 
     /// <summary>Numbers the principals in the order given.</summary>
     /// <param name="principals">Every principal of the system, each once.</param>
     public PrincipalTable(IEnumerable<Principal> principals)
     {
         this.principals = [.. principals];
+        var numbered = new PrincipalMap<int>();
         for (var i = 0; i < this.principals.Length; i++)
         {
-            numbers.Add(this.principals[i], i);
+            if (numbered.TryGetValue(this.principals[i], out _))
+            {
+                throw new ArgumentException($"{this.principals[i]} is listed twice", nameof(principals));
+            }
+
+            numbered.GetOrAdd(this.principals[i]) = i;
         }
+
+        numbers = numbered;
     }
 
     /// <summary>How many there are.</summary>

@@ -341,6 +341,10 @@ type Context(program: Program, sourceFile: string, space: string, runs: bool) =
     member this.ChangesName(role: string, variable: string) =
         this.Members("node " + role).Get("changes " + variable, pascal variable + "Changes")
 
+    /// What owns the value of a SET or MAP variable at a node that runs, and updates it in place.
+    member this.OwnerName(role: string, variable: string) : string =
+        this.Members("node " + role).Get("owner " + variable, pascal variable + "Variable")
+
     /// Something else that a node that runs has.
     member this.OwnName(role: string, key: string, wanted: string) =
         this.Members("node " + role).Get("own " + key, wanted)

@@ -47,6 +47,13 @@ let internal bind name meaning (env: Env) =
 
 let internal call target name args = Invoke(Member(target, name), [], args)
 
+/// What owns the value of a SET or MAP variable. A FUNCTION sees only the node's interface, and so has none.
+let internal ownerOf (env: Env) (variable: string) (typ: Type) : CsExpr option =
+    match typ, env.Scope with
+    | (TSet _ | TMap _), Word("this" | "node") when env.Runs ->
+        Some(Member(env.Scope, env.Context.OwnerName(env.Role, variable)))
+    | _ -> None
+
 let internal conjunction (es: CsExpr list) =
     match es with
     | [] -> Word "true"

@@ -3,8 +3,10 @@ module Mommie.Core.CSharp.Expressions
 
 open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
 open Mommie.Core.CSharp.Tree
 open Mommie.Core.CSharp.Context
 open Mommie.Core.CSharp.Environment
@@ -57,10 +59,22 @@ let private entriesRead (g: Generator) (body: Expr) : (string * Expr) option =
             | MapAt({ Node = Variable m }, { Node = Local k }) -> m = name && k = g.Binder.Name
             | _ -> false
 
-        if Mommie.Core.Model.Walk.exists isEntry body then
-            Some(name, map)
-        else
-            None
+        if Walk.exists isEntry body then Some(name, map) else None
+    | _ -> None
+
+/// The `e` of a conjunct `map[key] == e`, if the body is false without an error wherever that conjunct is.
+let private soughtValue (map: string) (key: string) (body: Expr) : Expr option =
+    let isEntry (e: Expr) : bool =
+        match e.Node with
+        | MapAt({ Node = Variable m }, { Node = Local k }) -> m = map && k = key
+        | _ -> false
+
+    let isFixed (e: Expr) : bool =
+        Totality.total e && not ((Walk.localNames e).Contains key)
+
+    match Walk.conjuncts body |> List.filter (Totality.total >> not) with
+    | [ { Node = Binary(BinaryOp.Equal, a, b) } ] when isEntry a && isFixed b -> Some b
+    | [ { Node = Binary(BinaryOp.Equal, a, b) } ] when isEntry b && isFixed a -> Some a
     | _ -> None
 
 /// The expression as one of the type `wanted`, which is its own type up to `anything`.
@@ -177,7 +191,7 @@ let rec translate (env: Env) (wanted: Type) (e: Expr) : CsExpr =
             | TMap(keys, _) -> keys
             | t -> t
 
-        convert env e.Type own (CsExpr.Index(sub m, translate env keys k))
+        convert env e.Type own (CsExpr.Index(borrowed env m.Type m, translate env keys k))
     | SeqAt({
                 Node = BuiltinCall(Builtin.Order, [ { Node = RoleSet _ } as role ])
             },
@@ -239,11 +253,22 @@ let rec translate (env: Env) (wanted: Type) (e: Expr) : CsExpr =
                 p
         | None -> cx.Unsupported(p.Span, "PUBLISHED")
 
+/// A collection that is only looked into. A variable lends its value, and so can go on updating it in place.
+and private borrowed (env: Env) (wanted: Type) (e: Expr) : CsExpr =
+    let owner: CsExpr option =
+        match e.Node with
+        | Variable name -> ownerOf env name e.Type
+        | _ -> None
+
+    match owner with
+    | Some owner -> Member(owner, "Borrowed")
+    | None -> translate env wanted e
+
 /// What a generator enumerates. A running node builds no set of a sequence's indices.
 and private enumerated (env: Env) (g: Generator) : CsExpr =
     match g.Source.Node with
     | BuiltinCall(Builtin.Domain, [ { Type = TSeq _ } as s ]) when env.Runs -> Member(translate env s.Type s, "Indices")
-    | _ -> translate env g.Source.Type g.Source
+    | _ -> borrowed env g.Source.Type g.Source
 
 /// FORALL or EXISTS. A running node enumerates a map's entries rather than looking up each of its keys.
 and private quantified (env: Env) (q: Quantifier) (generators: Generator list) (body: Expr) : CsExpr =
@@ -257,11 +282,19 @@ and private quantified (env: Env) (q: Quantifier) (generators: Generator list) (
     | g :: rest ->
         match entriesRead g body with
         | Some(name, map) when env.Runs ->
-            let source = translate env map.Type map
+            let source = borrowed env map.Type map
             let key = env.Context.Local g.Binder.Name
             let value = env.Context.Fresh(g.Binder.Name + "Value", 0)
             let inner = bind (entryName name g.Binder.Name) (Value(Word value)) env
-            call source overEntries [ Lambda([ key; value ], quantified inner q rest body) ]
+
+            let scan =
+                call source overEntries [ Lambda([ key; value ], quantified inner q rest body) ]
+
+            // The variable's index of its values spares the scan if no key has the value.
+            match q, rest, map.Type, ownerOf env name map.Type, soughtValue name g.Binder.Name body with
+            | Quantifier.Exists, [], TMap(_, values), Some owner, Some sought ->
+                Infix("&&", call owner "MayHold" [ translate env values sought ], scan)
+            | _ -> scan
         | _ ->
             call
                 (enumerated env g)
@@ -307,7 +340,7 @@ and private builtin env own (e: Expr) b (args: Expr list) =
 
     match b, args with
     | Builtin.Count, [ s ]
-    | Builtin.Len, [ s ] -> Member(sub s, "Size")
+    | Builtin.Len, [ s ] -> Member(borrowed env s.Type s, "Size")
     | Builtin.Min, [ { Node = SetLiteral [ x; y ] } ] when env.Runs ->
         integers "Min" [ translate env TInt x; translate env TInt y ]
     | Builtin.Max, [ { Node = SetLiteral [ x; y ] } ] when env.Runs ->
@@ -319,9 +352,9 @@ and private builtin env own (e: Expr) b (args: Expr list) =
     | Builtin.Slice, [ s; from; until ] ->
         sequences "Slice" [ translate env own s; translate env TInt from; translate env TInt until ]
     | Builtin.Get, [ { Type = TMap(keys, values) } as m; key; fallback ] ->
-        call (sub m) "GetValueOrDefault" [ translate env keys key; translate env values fallback ]
+        call (borrowed env m.Type m) "GetValueOrDefault" [ translate env keys key; translate env values fallback ]
         |> convert env e.Type own
-    | Builtin.Domain, [ m ] -> Member(sub m, "Domain")
+    | Builtin.Domain, [ m ] -> Member(borrowed env m.Type m, "Domain")
     | Builtin.Some, [ x ] ->
         let inside =
             match own with
@@ -381,7 +414,8 @@ and private binary env own op (a: Expr) (b: Expr) =
         Infix(infix op, a, b)
     | BinaryOp.In when env.Runs && isMapDomain b ->
         match b.Node with
-        | BuiltinCall(_, [ { Type = TMap(keys, _) } as m ]) -> call (sub m) "ContainsKey" [ translate env keys a ]
+        | BuiltinCall(_, [ { Type = TMap(keys, _) } as m ]) ->
+            call (borrowed env m.Type m) "ContainsKey" [ translate env keys a ]
         | _ -> cx.Unsupported(b.Span, "DOMAIN of nothing")
     | BinaryOp.In ->
         let element = join (elementOf b.Type) a.Type
@@ -392,7 +426,7 @@ and private binary env own op (a: Expr) (b: Expr) =
             | TSeq _ -> TSeq element
             | t -> t
 
-        call (translate env set b) "Contains" [ translate env element a ]
+        call (borrowed env set b) "Contains" [ translate env element a ]
     | BinaryOp.SubsetEq -> joined () |> fun (a, b) -> call a "IsSubsetOf" [ b ]
     | BinaryOp.Union
     | BinaryOp.Intersect

@@ -162,7 +162,12 @@ let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement 
     | CallExtern(name, args) -> [ place; Do(externCall name args) ]
     | StatementNode.Assign(name, _)
     | AssignAt(name, _, _) when ghosts.Contains name -> []
-    | StatementNode.Assign(name, e) -> [ place; CsStatement.Assign(variable name, translate env (typeOf name) e) ]
+    | StatementNode.Assign(name, e) ->
+        [
+            place
+            InPlace.assignment env name (typeOf name) e
+            |> Option.defaultWith (fun () -> CsStatement.Assign(variable name, translate env (typeOf name) e))
+        ]
     | AssignAt(name, key, e) ->
         let keys, values =
             match typeOf name with
@@ -170,13 +175,12 @@ let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement 
             | TSeq t -> TInt, t
             | t -> t, t
 
-        [
-            place
-            CsStatement.Assign(
-                variable name,
-                call (variable name) "Set" [ translate env keys key; translate env values e ]
-            )
-        ]
+        let set (target: CsExpr) : CsExpr =
+            call target "Set" [ translate env keys key; translate env values e ]
+
+        match ownerOf env name (typeOf name) with
+        | Some owner -> [ place; Do(set owner) ]
+        | None -> [ place; CsStatement.Assign(variable name, set (variable name)) ]
     | StatementNode.If(condition, yes, no) ->
         match block yes, block no with
         | [], [] -> []

@@ -33,6 +33,14 @@ let private isSmall t =
     | TEnum _ -> true
     | _ -> false
 
+/// The name and type of what owns the value of a SET or MAP variable.
+let private owner (cx: Context) (n: Node) (v: Variable) : (string * CsType) option =
+    match v.Type with
+    | TSet item -> Some(Named("SetVariable", [ cx.Type item ]))
+    | TMap(key, value) -> Some(Named("MapVariable", [ cx.Type key; cx.Type value ]))
+    | _ -> None
+    |> Option.map (fun typ -> cx.OwnerName(n.Role, v.Name), typ)
+
 let private hasExterns (cx: Context) : bool = not (List.isEmpty cx.Program.Externs)
 
 let private table (cx: Context) (r: Record) : string =
@@ -59,6 +67,10 @@ let rec private hasUnordered (cx: Context) (seen: Set<string>) (t: Type) : bool 
     | TEnum _
     | TOpaque _
     | TBottom -> false
+
+let private makeOwner (cx: Context) (n: Node) (v: Variable) : CsStatement option =
+    owner cx n v
+    |> Option.map (fun (name, _) -> Assign(Word name, Word $"new(this, {cx.ChangesName(n.Role, v.Name)})"))
 
 let private makeTable (cx: Context) (n: Node) (layout: Layout) (i: int, r: Record) : CsStatement =
     let flags =
@@ -94,6 +106,16 @@ let private makeTable (cx: Context) (n: Node) (layout: Layout) (i: int, r: Recor
         )
     )
 
+/// Lets the matches of a transition with a single statement become dormant.
+let private recreation (cx: Context) (n: Node) (t: Transition) : CsStatement option =
+    match Elements.ofTransition t with
+    | [ { Clause = Said p } ] ->
+        let make =
+            Lambda([ "each" ], New(Named(cx.MatchType(n.Role, t.Name), []), [ Word "this"; Word "each" ]))
+
+        Some(Do(Invoke(Member(Word(stateOf cx n t), "RecreateWith"), [ cx.Type(TRecord p.Record) ], [ make ])))
+    | _ -> None
+
 /// Creates the queues, tables, indices and transitions, and attaches the arrival handlers.
 let constructorBody (cx: Context) (n: Node) (layout: Layout) : CsStatement list =
     let variables = Bodies.variables n
@@ -105,6 +127,7 @@ let constructorBody (cx: Context) (n: Node) (layout: Layout) : CsStatement list 
            [])
     @ (variables
        |> List.map (fun v -> Assign(Word(cx.ChangesName(n.Role, v.Name)), Word "new(this)")))
+    @ List.choose (makeOwner cx n) variables
     @ (layout.Queues
        |> List.map (fun (i, name) ->
            let readers =
@@ -131,9 +154,15 @@ let constructorBody (cx: Context) (n: Node) (layout: Layout) : CsStatement list 
                    + ", "
                    + string t.Span.StartLine
                    + (if t.Delay.IsSome then ", isDelayed: true)" else ")")
-                   + (if isPeriodic t then " { IsPeriodic = true }" else "")
+                   + (if isPeriodic t then
+                          " { IsPeriodic = true }"
+                      elif MatchPlans.hasOneInstance t then
+                          " { HasOneInstance = true }"
+                      else
+                          "")
                )
            )))
+    @ List.choose (recreation cx n) n.Transitions
     @ (layout.Arrivals
        |> List.map (fun { Collection = source } ->
            let event =
@@ -200,16 +229,12 @@ let private property (cx: Context) (n: Node) (v: Variable) : CsMember =
         else
             "            field = value;\n            " + changes + ".Changed();\n"
 
-    Plain(
-        [ "<inheritdoc/>" ],
-        "public "
-        + typ
-        + " "
-        + name
-        + "\n    {\n        get;\n        set\n        {\n"
-        + set
-        + "        }\n    } = default!;"
-    )
+    let accessors: string =
+        match owner cx n v with
+        | Some(owner, _) -> $"        get => {owner}.Value;\n        set => {owner}.Value = value;\n    }}"
+        | None -> "        get;\n        set\n        {\n" + set + "        }\n    } = default!;"
+
+    Plain([ "<inheritdoc/>" ], "public " + typ + " " + name + "\n    {\n" + accessors)
 
 let private internalField (typ: string) (name: string) : CsMember =
     Plain([], "internal " + typ + " " + name + " { get; }")
@@ -221,6 +246,9 @@ let storage (cx: Context) (n: Node) (layout: Layout) (byHand: Transition list) :
     List.map (property cx n) variables
     @ (variables
        |> List.map (fun v -> internalField (cx.Runtime "Waits") (cx.ChangesName(n.Role, v.Name))))
+    @ (variables
+       |> List.choose (owner cx n)
+       |> List.map (fun (name, typ) -> internalField (Printer.printType typ) name))
     @ (layout.Queues
        |> List.map (fun (_, name) -> internalField (cx.Runtime "CallQueue") name))
     @ (layout.Tables
@@ -376,26 +404,32 @@ let startup (cx: Context) (n: Node) (here: Env) (start: CsStatement list) : CsMe
         Method([ "<inheritdoc/>" ], "protected override void Begin()", [ Checked start ])
     ]
 
-/// `Save` and `Undo`, and the fields that hold the variables as they were before a firing.
+/// `Save` and `Undo`, and the fields that hold the variables as they were before a firing. SETs and MAPs keep a journal.
 let rollback (cx: Context) (n: Node) : CsMember list =
-    let variables: (Variable * string * string) list =
-        Bodies.variables n
-        |> List.map (fun v ->
-            v, cx.VariableName(n.Role, v.Name), cx.OwnName(n.Role, "saved " + v.Name, "saved" + Names.pascal v.Name))
+    let variables: Variable list = Bodies.variables n
+
+    let copied: Variable list =
+        variables |> List.filter (fun v -> (owner cx n v).IsNone)
+
+    let current (v: Variable) : CsExpr = Word(cx.VariableName(n.Role, v.Name))
+
+    let saved (v: Variable) : string =
+        cx.OwnName(n.Role, "saved " + v.Name, "saved" + Names.pascal v.Name)
+
+    let undo (v: Variable) : CsStatement =
+        match owner cx n v with
+        | Some(name, _) -> Do(call (Word name) "Undo" [])
+        | None -> Assign(current v, Word(saved v))
 
     [
         Method(
             [ "<inheritdoc/>" ],
             "protected override void Save()",
-            [ for _, name, saved in variables -> Assign(Word saved, Word name) ]
+            [ for v in copied -> Assign(Word(saved v), current v) ]
         )
-        Method(
-            [ "<inheritdoc/>" ],
-            "protected override void Undo()",
-            [ for _, name, saved in variables -> Assign(Word name, Word saved) ]
-        )
-        for v, _, saved in variables do
-            Plain([], $"private {Printer.printType (cx.Type v.Type)} {saved} = default!;")
+        Method([ "<inheritdoc/>" ], "protected override void Undo()", List.map undo variables)
+        for v in copied do
+            Plain([], $"private {Printer.printType (cx.Type v.Type)} {saved v} = default!;")
     ]
 
 /// The method that handles an arrival.

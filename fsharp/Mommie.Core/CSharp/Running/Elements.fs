@@ -208,7 +208,7 @@ type Store(cx: Context, node: Node) =
         | _ ->
             let last =
                 match bound with
-                | CsExpr.Index(Member(_, name), _)
+                | CsExpr.Index(Member(Member(_, name), "Borrowed"), _)
                 | Member(_, name) -> name
                 | _ -> "Value"
 
@@ -227,8 +227,7 @@ type Store(cx: Context, node: Node) =
                  keyType,
                  [
                      Word "this"
-                     for entries in Option.toList map do
-                         Lambda([], entries)
+                     yield! Option.toList map
                      Lambda([ "each" ], CheckedValue bound)
                      Lambda([ "own"; "now" ], Infix(sign, Word "own", Word "now"))
                      Word(if isLargestFirst then "true" else "false")

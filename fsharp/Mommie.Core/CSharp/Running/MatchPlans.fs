@@ -97,17 +97,20 @@ let private afterwards (t: Transition) (hasChoices: bool) (groups: string list) 
         (first |> List.choose _.Bound |> List.map (opposite >> Threshold))
         @ [ Change(readsOf others, groups) ]
 
+let private choicesOf (t: Transition) : Binder list =
+    List.collect chosen (Elements.ofTransition t) @ (t.Picks |> List.map _.Binder)
+    |> List.distinctBy _.Name
+
+/// Whether the instance is known before any choice is made.
+let hasOneInstance (t: Transition) : bool =
+    let names = choicesOf t |> List.map _.Name |> Set.ofList
+    instanceBinders t |> List.forall (fun b -> not (names.Contains b.Name))
+
 let ofTransition (cx: Context) (n: Node) (t: Transition) : MatchPlan =
     let elements = Elements.ofTransition t
-
-    let choices =
-        List.collect chosen elements @ (t.Picks |> List.map _.Binder)
-        |> List.distinctBy _.Name
-
+    let choices = choicesOf t
     let names = choices |> List.map _.Name |> Set.ofList
-
-    let isGiven =
-        instanceBinders t |> List.forall (fun b -> not (names.Contains b.Name))
+    let isGiven = hasOneInstance t
 
     let steps =
         ofTrigger cx (environment cx n.Role "node") n t elements |> ordered names

@@ -120,6 +120,13 @@ let private audience (env: Env) (p: Pattern) : CsExpr list option =
     | AllAuditors _
     | UniversallyAuditable -> None
 
+/// The issuer arguments of that `Has`. For `S MINUS { x }` it builds no set.
+let private counted (env: Env) (set: Expr) : CsExpr list =
+    match set.Node with
+    | Binary(BinaryOp.Minus, all, { Node = SetLiteral [ one ] }) ->
+        [ Patterns.asPrincipals env all; translate env TPrincipal one ]
+    | _ -> [ Patterns.asPrincipals env set ]
+
 let private ofQuorum (cx: Context) (env: Env) (n: Node) (e: Element) (p: Pattern) : Step list =
     let holder = Word e.Name
 
@@ -175,7 +182,9 @@ let private ofQuorum (cx: Context) (env: Env) (n: Node) (e: Element) (p: Pattern
     let size = translate env TInt count
 
     let has =
-        call holder "Has" (size :: issuers :: defaultArg (audience env each) [ accepts ])
+        match audience env each with
+        | Some arguments -> call holder "Has" (size :: counted env set @ arguments)
+        | None -> call holder "Has" [ size; issuers; accepts ]
 
     let enough =
         { step n (Origin.Pattern p) [ e.Name ] asked (Condition has) with
@@ -204,14 +213,36 @@ let private ofQuorum (cx: Context) (env: Env) (n: Node) (e: Element) (p: Pattern
 
     fields @ whole @ [ enough ] @ choice
 
+/// A condition on a held statement. Its envelope caches the answers that depend only on constant sets.
+let private ofHeld (holder: CsExpr) (es: Expr list) (condition: CsExpr) : CsExpr =
+    let isConstantSet: bool =
+        match es with
+        | [ { Node = RoleSet _ | Me } ] -> true
+        | _ -> false
+
+    let said = Member(holder, "Said")
+
+    match condition with
+    | Invoke(Member(held, "IsFor"), [], [ _ ]) when held = holder && es.IsEmpty -> Member(holder, "IsForMe")
+    | Invoke(Member(held, "IsVisibleTo"), [], me) when held = holder -> call said "IsVisibleTo" me
+    | Invoke(Member(Member(held, "Auditors"), "ContainsAll"), [], set) when held = holder ->
+        if isConstantSet then
+            call holder "HasAuditors" set
+        else
+            call (Member(said, "Auditors")) "ContainsAll" set
+    | Member(Member(held, "Auditors"), "IsAnyone") when held = holder -> Member(Member(said, "Auditors"), "IsAnyone")
+    | Invoke(Member(set, "Contains"), [], [ Member(held, "Issuer") ]) when held = holder && isConstantSet ->
+        call holder "HasIssuerIn" [ set ]
+    | _ -> condition
+
 let private ofElement (cx: Context) (env: Env) (n: Node) (e: Element) : Step list =
     let holder = Word e.Name
 
     match e.Clause with
     | Called _ -> []
     | Said p ->
-        Patterns.conditions env (Member(holder, "Said")) p
-        |> List.map (fun (es, condition) -> step n (Origin.Pattern p) [] es (Condition condition))
+        Patterns.conditions env holder p
+        |> List.map (fun (es, condition) -> step n (Origin.Pattern p) [] es (Condition(ofHeld holder es condition)))
     | Agreed p -> ofQuorum cx env n e p
 
 /// A comparison with a bound, so that old matches are not tried again at each change of it.

@@ -92,7 +92,9 @@ let private waitForBound (m: MatchClass) (b: Bound) : CsStatement =
         | _ -> ">=", true
 
     let map: CsExpr option =
-        watchedMap cx n b |> Option.map (fun map -> translate here map.Type map)
+        match watchedMap cx n b with
+        | Some { Node = Variable name; Type = typ } -> ownerOf here name typ
+        | _ -> None
 
     let name =
         store.Threshold(

@@ -30,7 +30,7 @@ public abstract partial class NodeCore
         Now = now;
         while (timers.TryPeek(out var match, out var due) && due.Item1 <= now)
         {
-            timers.Dequeue();
+            timers.Dequeue().Timers--;
             Queue(match);
         }
     }
@@ -73,31 +73,25 @@ public abstract partial class NodeCore
 
     internal void HasChanged(Waiting waiting) => changes.Add(waiting);
 
-    internal void Wake(Place place)
-    {
-        if (place.IsCurrent)
-        {
-            Consider(place.Match);
-        }
-    }
-
     internal void Queue(Match match)
     {
         if (!match.IsQueued)
         {
             match.IsQueued = true;
             agenda.Enqueue(match);
+            match.PrefetchElements();
         }
     }
-
-    /// <summary>Whether a place in a wait list can be dropped: the match was tried since, or can never fire.</summary>
-    internal bool IsStale(Match match, int ticket) => match.Ticket != ticket || (match.IsGone && !ReplaysFormat2);
 
     /// <summary>The matches of a transition whose timers are armed or have just expired.</summary>
     internal List<Match> TimedMatches(TransitionState transition) =>
         [.. timers.UnorderedItems.Select(timer => timer.Element).Concat(agenda).Where(m => m.Transition == transition)];
 
-    internal void WakeAt(TimeSpan due, Match match) => timers.Enqueue(match, (due, timersSet++));
+    internal void WakeAt(TimeSpan due, Match match)
+    {
+        match.Timers++;
+        timers.Enqueue(match, (due, timersSet++));
+    }
 
     // A join is charged for as long as it waits. One that finds no room is dropped.
     private void Account(Match match)
@@ -137,10 +131,11 @@ public abstract partial class NodeCore
     private void DropIdleTimers()
     {
         while (
-            timers.TryPeek(out var match, out var due) && (!match.MayBeDueAt(due.Item1) || IsStale(match, match.Ticket))
+            timers.TryPeek(out var match, out var due)
+            && (!match.MayBeDueAt(due.Item1) || (match.IsGone && !ReplaysFormat2))
         )
         {
-            timers.Dequeue();
+            timers.Dequeue().Timers--;
         }
     }
 

@@ -31,7 +31,7 @@ public abstract partial class NodeCore
             .Citing.Select(c => tables.GetValueOrDefault(c.Record.GetType())?.Find(c))
             .OfType<WireStatement>()
             .ToList();
-        Publish(table, table.Make(publication), publication.Record, citing);
+        Publish(table.Make(publication), publication.Record, citing);
     }
 
     /// <summary>The body that runs may have done what cannot be undone.</summary>
@@ -55,15 +55,12 @@ public abstract partial class NodeCore
 
     internal void Then(Action effect) => effects.Add(effect);
 
-    internal void Publish(
-        StatementTable table,
-        WireStatement statement,
-        IRecord record,
-        IReadOnlyList<WireStatement> citing
-    ) => effects.Publish(table, statement, record, citing);
+    internal void Publish(WireStatement statement, IRecord record, IReadOnlyList<WireStatement> citing) =>
+        effects.Publish(statement, record, citing);
 
-    internal void Retire(StatementTable table, MatchElement held, WireStatement statement) =>
-        effects.Retire(table, held, statement);
+    internal void Retire(MatchElement held, WireStatement statement) => effects.Retire(held, 0, statement);
+
+    internal void Retire(long arrival, WireStatement statement) => effects.Retire(null, arrival, statement);
 
     /// <summary>An OUTPUT of a body.</summary>
     /// <param name="output">Its name.</param>

@@ -17,6 +17,9 @@ public abstract partial class NodeCore
     /// <summary>Whether a delay that is over lets its transition fire, or is only being looked at.</summary>
     internal bool MayFire { get; private set; }
 
+    /// <summary>Numbers the firings, undone ones included.</summary>
+    internal long Attempt { get; set; }
+
     // What counts towards the limit of one Run.
     private long Attempts => replaysFormat1 ? firings : firings + undone;
 
@@ -67,6 +70,12 @@ public abstract partial class NodeCore
     // Fires the first enabled instance of a match whose body is defined.
     private void FireOne(Match match)
     {
+        if (match.IsDone)
+        {
+            Account(match);
+            return;
+        }
+
         var transition = match.Transition;
         var (hasFired, undoneBefore) = (false, undone);
         while (FindToFire(match))
@@ -124,6 +133,7 @@ public abstract partial class NodeCore
     // False where the body had no value and everything is as before. INIT has no match.
     private bool Fire(string transition, int line, Match? match)
     {
+        Attempt++;
         Save();
         effects.Begin(Witness is not null);
         var before = Witness is null ? null : Values();

@@ -20,6 +20,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     private readonly Dictionary<Type, StatementTable> tables = [];
     private readonly WireWriter writer;
     private IReadOnlyDictionary<string, TimeSpan> durations;
+    private (string? Name, TimeSpan Length) lastDuration;
     private long arrivals;
     private long errors;
     private long cuts;
@@ -35,7 +36,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
         ArgumentNullException.ThrowIfNull(setting);
         Me = me;
         Promises = setting.UntilTypes is null ? null : new(this, host);
-        effects = new(Promises ?? host);
+        effects = new(this, Promises ?? host);
         Readers = new(this);
         Budgets = new(setting.BudgetPerIssuer);
         JoinQuotas = new(Budgets);
@@ -98,6 +99,9 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
         set;
     }
 
+    /// <summary>Set by tests, to compare with a node that has neither tallies nor dormant matches.</summary>
+    internal bool HoldsOneByOne { get; set; }
+
     internal NodeSetting Setting { get; }
 
     internal ChunkStore? Chunks => Setting.Chunks;
@@ -145,7 +149,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     /// <param name="durations">Each DURATION, by name.</param>
     /// <param name="budgetPerIssuer">The quota, as <see cref="NodeSetting.BudgetPerIssuer"/>.</param>
     public void Revise(IReadOnlyDictionary<string, TimeSpan> durations, long budgetPerIssuer) =>
-        (this.durations, Budgets.Limit) = (durations, budgetPerIssuer);
+        (this.durations, lastDuration, Budgets.Limit) = (durations, default, budgetPerIssuer);
 
     /// <summary>How much of its quota each principal uses.</summary>
     /// <returns>A copy of the charges, in bytes; principals without any are left out.</returns>
@@ -180,7 +184,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     }
 
     ReadOnlySpan<byte> IInternedRecords.EncodingOf(int recordType, object record) =>
-        TableOf(recordType)?.Interned?.FindSource(record) is { } source ? source.Record.Span : default;
+        TableOf(recordType)?.Interned is { } interned ? interned.EncodingOf(record) : default;
 
     internal bool Satisfies<TRecord>(Func<Said<TRecord>, bool> condition, Held<TRecord> held)
         where TRecord : class, IRecord => Satisfies(condition, held.Said);
@@ -275,8 +279,15 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     /// <summary>A DURATION of the program.</summary>
     /// <param name="name">Its name.</param>
     /// <returns>The time that the deployment gives it.</returns>
-    public TimeSpan Duration(string name) =>
-        durations.TryGetValue(name, out var duration)
-            ? duration
-            : throw new SettingException($"the deployment gives DURATION {name} no value");
+    public TimeSpan Duration(string name)
+    {
+        if (name is null || !ReferenceEquals(name, lastDuration.Name))
+        {
+            lastDuration = durations.TryGetValue(name!, out var duration)
+                ? (name, duration)
+                : throw new SettingException($"the deployment gives DURATION {name} no value");
+        }
+
+        return lastDuration.Length;
+    }
 }

@@ -8,6 +8,7 @@ namespace Mommie.Runtime.Nodes.Matching;
 public sealed class CallQueue(NodeCore core)
 {
     private readonly LinkedList<PendingCall> waiting = new();
+    private Action? drop;
 
     /// <summary>Called when a call has become the first one.</summary>
     public Action<PendingCall>? Opened { get; set; }
@@ -61,7 +62,7 @@ public sealed class CallQueue(NodeCore core)
     internal void Take()
     {
         core.TakesCall = true;
-        core.Then(Drop);
+        core.Then(drop ??= Drop);
     }
 }
 

@@ -4,8 +4,9 @@ using System.Runtime.InteropServices;
 namespace Mommie.Runtime.Nodes.Matching;
 
 /// <summary>What a body does to others: it happens when the body has come to its end, in its order, or not at all.</summary>
+/// <param name="core">The node.</param>
 /// <param name="host">What carries out the effects.</param>
-internal sealed class Effects(INodeHost host)
+internal sealed class Effects(NodeCore core, INodeHost host)
 {
     private readonly List<Effect> pending = [];
 
@@ -32,15 +33,10 @@ internal sealed class Effects(INodeHost host)
 
     internal void Add(Action action) => pending.Add(new(Kind.Run, action));
 
-    internal void Publish(
-        StatementTable table,
-        WireStatement statement,
-        IRecord record,
-        IReadOnlyList<WireStatement> citing
-    )
+    internal void Publish(WireStatement statement, IRecord record, IReadOnlyList<WireStatement> citing)
     {
         Published?.Add(new(statement.Issuer, statement.Verifiers, statement.Auditors, record));
-        pending.Add(new(Kind.Publish, record, table, statement, citing));
+        pending.Add(new(Kind.Publish, record, statement, citing));
     }
 
     internal void Emit(NodeCall output)
@@ -49,8 +45,9 @@ internal sealed class Effects(INodeHost host)
         pending.Add(new(Kind.Emit, output));
     }
 
-    internal void Retire(StatementTable table, MatchElement held, WireStatement statement) =>
-        pending.Add(new(Kind.Retire, held, table, statement));
+    /// <summary>Retires a statement. One that is in a tally has no object, and is known by its arrival.</summary>
+    internal void Retire(MatchElement? held, long arrival, WireStatement statement) =>
+        pending.Add(new(Kind.Retire, held, statement, Arrival: arrival));
 
     /// <summary>Frees the evidence for a statement of another node, between firings.</summary>
     internal void Release(WireStatement statement) => host.Retire(statement);
@@ -64,18 +61,18 @@ internal sealed class Effects(INodeHost host)
             {
                 case Kind.Publish:
                     // What a node says to itself it holds before anything else fires.
-                    effect.Table!.TakeOwn(effect.Statement!, Unsafe.As<IRecord>(effect.Subject));
+                    TableOf(effect).TakeOwn(effect.Statement!, Unsafe.As<IRecord>(effect.Subject!));
                     host.Publish(effect.Statement!, effect.Citing!);
                     break;
                 case Kind.Retire:
-                    effect.Table!.Remove(Unsafe.As<MatchElement>(effect.Subject));
+                    Remove(effect);
                     host.Retire(effect.Statement!);
                     break;
                 case Kind.Emit:
-                    host.Emit((NodeCall)effect.Subject);
+                    host.Emit((NodeCall)effect.Subject!);
                     break;
                 default:
-                    ((Action)effect.Subject)();
+                    ((Action)effect.Subject!)();
                     break;
             }
         }
@@ -83,12 +80,26 @@ internal sealed class Effects(INodeHost host)
         pending.Clear();
     }
 
+    private StatementTable TableOf(in Effect effect) => core.FindTable(effect.Statement!.RecordType)!;
+
+    private void Remove(in Effect effect)
+    {
+        if (effect.Subject is null)
+        {
+            TableOf(effect).Remove(effect.Arrival);
+        }
+        else
+        {
+            TableOf(effect).Remove(Unsafe.As<MatchElement>(effect.Subject));
+        }
+    }
+
     // Subject is the record published, the statement retired, the output or the action.
     private readonly record struct Effect(
         Kind Kind,
-        object Subject,
-        StatementTable? Table = null,
+        object? Subject,
         WireStatement? Statement = null,
-        IReadOnlyList<WireStatement>? Citing = null
+        IReadOnlyList<WireStatement>? Citing = null,
+        long Arrival = 0
     );
 }

@@ -12,17 +12,31 @@ public abstract class Match
 {
     // One element, or an array of those of a join. Null if there is none, or if the release generated the match.
     private object? elements;
-    private bool isListed;
+
+    // At how many places it waits; the count stops at 2.
+    private byte places;
 
     /// <summary>Changes whenever the match is tried: places at which it waited before do not count any more.</summary>
     internal int Ticket { get; private set; }
 
     internal bool IsQueued { get; set; }
 
+    /// <summary>How many timers refer to it. Each has it tried again, even one that it no longer needs.</summary>
+    internal int Timers { get; set; }
+
+    /// <summary>Its statement, if a place may keep that instead of the match: only that place refers to the match.</summary>
+    internal MatchElement? SleepingElement =>
+        places == 1 && !IsQueued && Timers == 0 && !HasDelays && Transition.Number >= 0
+            ? Unsafe.As<MatchElement>(elements)
+            : null;
+
     /// <summary>Whether its transition has AFTER or EVERY.</summary>
     internal bool IsDelayed { get; private protected init; }
 
     internal bool IsJoin { get; private set; }
+
+    /// <summary>Whether its one instance has fired, so that a search would find nothing and wait for nothing.</summary>
+    internal bool IsDone { get; private protected set; }
 
     /// <summary>The elements of a join.</summary>
     internal MatchElement[] Elements => Unsafe.As<MatchElement[]>(elements!);
@@ -53,7 +67,9 @@ public abstract class Match
     }
 
     /// <summary>Whether a change or a timer will wake it.</summary>
-    internal virtual bool IsWaiting => isListed;
+    internal bool IsWaiting => places > 0 || HasDelays;
+
+    private protected virtual bool HasDelays => false;
 
     /// <summary>What all matches of the transition share.</summary>
     internal abstract TransitionState Transition { get; }
@@ -73,21 +89,41 @@ public abstract class Match
     internal void Bind(ReadOnlySpan<MatchElement> to)
     {
         IsJoin = to.Length != 1;
-        elements = IsJoin ? to.ToArray() : to[0];
+        elements = to switch
+        {
+            [var one] => one,
+            [var first, var second] => new[] { first, second },
+            _ => to.ToArray(),
+        };
+    }
+
+    /// <summary>Starts loading its elements.</summary>
+    internal void PrefetchElements()
+    {
+        if (!IsJoin)
+        {
+            Prefetch.Object(elements);
+            return;
+        }
+
+        foreach (var element in Elements)
+        {
+            Prefetch.Object(element);
+        }
     }
 
     /// <summary>Enters a wait list.</summary>
     /// <returns>The ticket under which it waits there.</returns>
     internal int Enlist()
     {
-        isListed = true;
+        places = (byte)Math.Min(places + 1, 2);
         return Ticket;
     }
 
     internal void LeaveWaitLists()
     {
         Ticket++;
-        isListed = false;
+        places = 0;
     }
 
     /// <summary>Stops waiting for anything.</summary>
@@ -138,6 +174,12 @@ public abstract class Match<TInstance> : Match
     private Delays<TInstance>? delays;
     private bool isChosen;
 
+    // Whether the search that is under way has found an enabled instance of a delayed transition.
+    private bool isLooking;
+
+    // The hash of the instance, if there is only one; otherwise that of the one last looked up.
+    private int hash;
+
     /// <summary>Makes a match.</summary>
     /// <param name="transition">The transition.</param>
     protected Match(Transition<TInstance> transition)
@@ -149,7 +191,7 @@ public abstract class Match<TInstance> : Match
 
     internal override TransitionState Transition => transition;
 
-    internal override bool IsWaiting => base.IsWaiting || delays is not null;
+    private protected override bool HasDelays => delays is not null;
 
     internal override bool MayBeDueAt(TimeSpan time) => delays?.MayBeDueAt(time) == true;
 
@@ -176,7 +218,7 @@ public abstract class Match<TInstance> : Match
             return isChosen;
         }
 
-        delays?.Begin();
+        isLooking = false;
         try
         {
             Search();
@@ -184,7 +226,7 @@ public abstract class Match<TInstance> : Match
         finally
         {
             // A search that has found what fires now leaves out the rest: the match is looked at again after the firing.
-            if (!isChosen && delays?.End() == false)
+            if (!isChosen && !(isLooking && delays!.End()))
             {
                 delays = null;
             }
@@ -212,14 +254,24 @@ public abstract class Match<TInstance> : Match
         }
         else
         {
-            transition.Fired.Add(chosen);
+            transition.Fired.Add(chosen, hash != 0 ? hash : FiredSet<TInstance>.HashOf(chosen));
+            IsDone = transition.HasOneInstance && !IsDelayed && !transition.Core.ReplaysFormat2;
         }
     }
 
     /// <summary>Whether an instance has fired at this node before.</summary>
     /// <param name="instance">The instance.</param>
     /// <returns>Whether it has.</returns>
-    protected bool IsFired(TInstance instance) => transition.Fired.Contains(instance);
+    protected bool IsFired(TInstance instance)
+    {
+        var fired = transition.Fired;
+        if (hash == 0 || !transition.HasOneInstance)
+        {
+            hash = fired.Count == 0 ? 0 : FiredSet<TInstance>.HashOf(instance);
+        }
+
+        return hash != 0 && fired.Contains(instance, hash);
+    }
 
     /// <summary>As <see cref="IsFired"/>, but with the same answer before and after a dead instance is collected.</summary>
     /// <param name="instance">The instance.</param>
@@ -249,13 +301,13 @@ public abstract class Match<TInstance> : Match
             return TryPick(instance);
         }
 
-        if (delays is null)
+        if (!isLooking)
         {
-            delays = new();
-            delays.Begin();
+            isLooking = true;
+            (delays ??= new()).Begin();
         }
 
-        if (!delays.TryFind(instance, out var due))
+        if (!delays!.TryFind(instance, out var due))
         {
             due = Deadline(instance);
             delays.Add(instance, due);

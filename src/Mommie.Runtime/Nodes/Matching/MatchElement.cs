@@ -7,6 +7,7 @@ namespace Mommie.Runtime.Nodes.Matching;
 public abstract class MatchElement
 {
     private Bucket<Match> chargedJoins;
+    private IndexPositions indexPositions;
 
     private protected MatchElement() { }
 
@@ -16,14 +17,22 @@ public abstract class MatchElement
     /// <summary>How many principals can pay for a join with it; none if the node made it itself.</summary>
     internal virtual int PayerCount => 0;
 
-    /// <summary>Its position in an <see cref="ArrivalOrder{TElement}"/>.</summary>
-    internal int Slot { get; set; }
+    /// <summary>Orders the statements and groups of all tables by their arrival.</summary>
+    internal long Arrival { get; set; }
+
+    internal ref IndexPositions IndexPositions => ref indexPositions;
 
     /// <summary>The joins with it that have been charged to a quota. Some may have been refunded since.</summary>
     internal ref Bucket<Match> ChargedJoins => ref chargedJoins;
 
     /// <summary>Whether a join with it was dropped for lack of quota.</summary>
     internal bool HasCutJoins { get; set; }
+
+    /// <summary>Whether it is gone, and neither a citation nor a PUBLISH can revive it.</summary>
+    internal virtual bool IsGoneForGood => IsGone;
+
+    /// <summary>Frees the decoded record of a statement that is unlikely to be read soon.</summary>
+    internal virtual void DropRecord() { }
 
     internal virtual Principal PayerAt(int index) => throw new ArgumentOutOfRangeException(nameof(index));
 }

@@ -23,9 +23,21 @@ public abstract class TransitionState
     /// <summary>Whether it has EVERY: an instance is never marked as fired, and its timer restarts when it fires.</summary>
     public bool IsPeriodic { get; init; }
 
+    /// <summary>Whether the elements of a match determine its one instance, so that no name is chosen for it.</summary>
+    public bool HasOneInstance { get; init; }
+
     internal NodeCore Core { get; }
 
+    /// <summary>Its number in <see cref="WaitLists"/>; negative unless its matches can become dormant.</summary>
+    internal int Number { get; private set; } = -1;
+
     internal bool IsDelayed { get; }
+
+    /// <summary>Lets the node drop a match that waits long, and make it anew when it is woken.</summary>
+    /// <typeparam name="TRecord">The record type of the transition's one pattern.</typeparam>
+    /// <param name="make">Makes the match of a statement.</param>
+    public void RecreateWith<TRecord>(Func<Held<TRecord>, Match> make)
+        where TRecord : class, IRecord => Number = Core.WaitLists.Register(statement => make((Held<TRecord>)statement));
 
     /// <summary>A match has had its turn to fire.</summary>
     internal abstract void EndTurn();
@@ -49,7 +61,7 @@ public sealed class Transition<TInstance>(NodeCore core, string name, int line, 
 
     int ICollectable.Count => Fired.Count;
 
-    internal HashSet<TInstance> Fired { get; } = [];
+    internal FiredSet<TInstance> Fired { get; } = new();
 
     /// <summary>The instance that is about to fire. Only one match fires at a time.</summary>
     internal TInstance? Chosen { get; set; }
@@ -68,15 +80,7 @@ public sealed class Transition<TInstance>(NodeCore core, string name, int line, 
         Core.Collector.Register(this);
     }
 
-    void ICollectable.Sweep()
-    {
-        Fired.RemoveWhere(IsDead);
-        // HashSet has no Capacity on .NET 8.
-        if (Fired.EnsureCapacity(0) > 1024 + (8 * Fired.Count))
-        {
-            Fired.TrimExcess();
-        }
-    }
+    void ICollectable.Sweep() => Fired.RemoveWhere(IsDead);
 
     internal bool IsDead(TInstance instance) => Core.Collector.IsDead(isDead, instance);
 

@@ -58,7 +58,7 @@ internal sealed class TransitionPart<TInstance>(Transition<TInstance> transition
             isRead = reader.TryReadMember(format, out var instance);
             if (isRead)
             {
-                transition.Fired.Add(instance!);
+                transition.Fired.Add(instance!, FiredSet<TInstance>.HashOf(instance!));
             }
         }
 

@@ -1,13 +1,17 @@
 namespace Mommie.Runtime.Sharing;
 
 /// <summary>Collects the entries of a new map.</summary>
+/// <param name="noKeys">An empty set, to which the keys are added.</param>
 /// <param name="expected">How many may come.</param>
-internal sealed class MapBuilder<TKey, TValue>(int expected)
+internal sealed class MapBuilder<TKey, TValue>(SetParts<TKey> noKeys, int expected)
     where TKey : notnull
     where TValue : notnull
 {
     private readonly List<Option<TValue>> values = [];
-    private SetBuilder<TKey> keys = new(SetParts<TKey>.Empty, expected);
+    private SetBuilder<TKey> keys = new(noKeys, expected);
+
+    internal MapBuilder(int expected)
+        : this(SetParts<TKey>.Empty, expected) { }
 
     internal int Count => values.Count;
 
@@ -25,6 +29,6 @@ internal sealed class MapBuilder<TKey, TValue>(int expected)
         return isNew;
     }
 
-    internal ValueMap<TKey, TValue> ToMap() =>
-        Count == 0 ? ValueMap<TKey, TValue>.Empty : new(new(keys.Parts), [.. values]);
+    internal ValueMap<TKey, TValue> ToMap(bool keepsRoom = false) =>
+        Count == 0 && !keepsRoom ? ValueMap<TKey, TValue>.Empty : new(new(keys.Parts), [.. values]);
 }

@@ -14,5 +14,9 @@ internal static class Positions
         return copy;
     }
 
+    internal static bool HasRoom(ulong[]? positions, int position) => position >> 6 < positions?.Length;
+
+    internal static void Remove(ulong[] positions, int position) => positions[position >> 6] &= ~(1UL << position);
+
     internal static void Add(ulong[] positions, int position) => positions[position >> 6] |= 1UL << position;
 }

@@ -21,6 +21,14 @@ internal readonly record struct SetParts<T>(
 {
     internal static SetParts<T> Empty => new([], 0, 0, null, null, 0);
 
+    /// <summary>An empty set that grows to a size without copying.</summary>
+    internal static SetParts<T> WithRoom(int size)
+    {
+        const int MinRoom = 32;
+        var index = size < MinRoom ? null : new MemberIndex<T>(size + (size / 4));
+        return Empty with { Items = index?.Items ?? [], Index = index };
+    }
+
     /// <summary>The hash by which a member is found.</summary>
     internal static int HashOf(T item) =>
         typeof(T) == typeof(long) ? Integers.Hash((long)(object)item) : item.GetHashCode();

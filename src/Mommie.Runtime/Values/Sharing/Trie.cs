@@ -2,13 +2,16 @@ using System.Runtime.CompilerServices;
 
 namespace Mommie.Runtime.Sharing;
 
-/// <summary>An immutable array. A changed copy shares all but the few nodes above the changed item.</summary>
+/// <summary>
+/// An immutable array. A changed copy shares all but the few nodes above the changed item. Only the owner of a leaf, who has
+/// copied it and shown it to nobody, writes to it in place.
+/// </summary>
 internal readonly struct Trie<T>
 {
-    private const int Bits = 3;
+    internal const int Bits = 3;
     private const int Width = 1 << Bits;
 
-    // A T[] where `height` is 0, otherwise a Child[] of nodes that are lower by `Bits`. Nodes are as long as they are full.
+    // A T[] where `height` is 0, otherwise a Child[] of nodes that are lower by `Bits`. A leaf may have room to spare.
     private readonly object root;
     private readonly int height;
 
@@ -36,26 +39,37 @@ internal readonly struct Trie<T>
     }
 
     /// <summary>The items from an index on, as far as they are adjacent in memory.</summary>
-    internal ReadOnlySpan<T> RunAt(int index) => LeafOf(index).AsSpan(index & (Width - 1));
+    internal ReadOnlySpan<T> RunAt(int index) =>
+        LeafOf(index).AsSpan((index & (Width - 1))..Math.Min(Width, Count - (index & -Width)));
 
     /// <summary>A copy with another item at one place, which may be the one behind the last.</summary>
-    internal Trie<T> Set(int index, T item)
+    /// <param name="index">The place.</param>
+    /// <param name="item">The item.</param>
+    /// <param name="hasRoom">Whether the copied leaf gets its full width, for <see cref="SetInPlace"/>.</param>
+    internal Trie<T> Set(int index, T item, bool hasRoom = false)
     {
         var isFull = index == Width << height;
         var (top, level) = isFull ? (new Child[] { new(root) }, height + Bits) : (root, height);
-        return new(Changed(top, level, index, item), level, Math.Max(Count, index + 1));
+        return new(Changed(top, level, index, item, hasRoom), level, Math.Max(Count, index + 1));
+    }
+
+    /// <summary>Writes to a leaf that the caller owns. The place may be the one behind the last.</summary>
+    internal Trie<T> SetInPlace(int index, T item)
+    {
+        LeafOf(index)[index & (Width - 1)] = item;
+        return new(root, height, Math.Max(Count, index + 1));
     }
 
     /// <summary>Adds the places at which another array of the same length differs. Shared nodes are skipped.</summary>
     internal void AddDifferences(Trie<T> other, List<int> places) =>
         AddDifferences(root, other.root, height, 0, places);
 
-    private static void AddDifferences(object mine, object theirs, int level, int first, List<int> places)
+    private void AddDifferences(object mine, object theirs, int level, int first, List<int> places)
     {
         if (level == 0)
         {
             var (items, others) = (Unsafe.As<T[]>(mine), Unsafe.As<T[]>(theirs));
-            for (var at = 0; at < items.Length; at++)
+            for (var at = 0; at < Math.Min(Width, Count - first); at++)
             {
                 if (!EqualityComparer<T>.Default.Equals(items[at], others[at]))
                 {
@@ -76,18 +90,18 @@ internal readonly struct Trie<T>
         }
     }
 
-    private static object Changed(object? node, int level, int index, T item)
+    private static object Changed(object? node, int level, int index, T item, bool hasRoom)
     {
         var at = (index >> level) & (Width - 1);
         if (level == 0)
         {
-            var items = Copy(Unsafe.As<T[]>(node), at);
+            var items = Copy(Unsafe.As<T[]>(node), hasRoom ? Width - 1 : at);
             items[at] = item;
             return items;
         }
 
         var nodes = Copy(Unsafe.As<Child[]>(node), at);
-        nodes[at] = new(Changed(nodes[at].Node, level - Bits, index, item));
+        nodes[at] = new(Changed(nodes[at].Node, level - Bits, index, item, hasRoom));
         return nodes;
     }
 

@@ -47,6 +47,9 @@ internal sealed class Collector(NodeCore core)
 
     internal IReadOnlyList<ICollectable> Collectables => collectables;
 
+    /// <summary>Scratch space for a table: the arrivals of its dead statements.</summary>
+    internal List<long> Dead { get; } = [];
+
     internal void Register(ICollectable collectable) => collectables.Add(collectable);
 
     /// <summary>Evaluates a deadness condition. One that is undefined does not hold.</summary>

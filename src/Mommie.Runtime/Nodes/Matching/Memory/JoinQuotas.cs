@@ -46,8 +46,22 @@ internal sealed class JoinQuotas(Budgets budgets)
     /// <summary>Refunds a join that no longer waits.</summary>
     internal void Refund(Match match)
     {
+        if (match.Account is null)
+        {
+            return;
+        }
+
         Change(match.Account, -1);
         match.Account = null;
+
+        // An element that stays would keep the join alive, and with it the others. Longer lists are cleaned as they grow.
+        foreach (var element in match.Elements)
+        {
+            if (element.ChargedJoins.Count == 1)
+            {
+                element.ChargedJoins.Remove(match);
+            }
+        }
     }
 
     /// <summary>Refunds the joins of an element that is gone.</summary>
@@ -56,6 +70,12 @@ internal sealed class JoinQuotas(Budgets budgets)
         foreach (var join in element.ChargedJoins)
         {
             Refund(join);
+
+            // Its places are then dropped by the next trimming, rather than by a sweep of the whole list.
+            if (element.IsGoneForGood)
+            {
+                join.LeaveWaitLists();
+            }
         }
 
         element.ChargedJoins = default;

@@ -42,12 +42,17 @@ public struct Bucket<T>
         several.Add(element);
     }
 
-    internal void Remove(T element)
+    /// <returns>Whether it was the last element.</returns>
+    internal bool Remove(T element)
     {
-        if (content is Overflow several ? several.Remove(element) && several.Count == 0 : content == element)
+        var isLast =
+            content == element || (content is Overflow several && several.Remove(element) && several.Count == 0);
+        if (isLast)
         {
             content = null;
         }
+
+        return isLast;
     }
 
     /// <summary>The elements that satisfy a condition. If there are several, there is room for as many again.</summary>

@@ -1,11 +1,21 @@
+using System.Runtime.CompilerServices;
+
 namespace Mommie.Runtime.Nodes.Matching;
 
 /// <summary>
 /// What a held statement says besides its record, and who pays for it. An issuer's statements of one type nearly always share
 /// one envelope, so what follows from it is computed once, and a scan reads it from the processor's cache.
 /// </summary>
-internal sealed class Envelope(WireStatement statement, Quota? quota, Principal me)
+internal sealed class Envelope(StatementTable table, WireStatement statement, Quota? quota, Principal me)
 {
+    private readonly int recordType = statement.RecordType;
+
+    // The sets that the last successful checks were given.
+    private ValueSet<Principal>? knownAuditors;
+    private ValueSet<Principal>? knownIssuers;
+
+    internal StatementTable Table => table;
+
     internal Principal Issuer { get; } = statement.Issuer;
 
     internal ValueSet<Principal> Verifiers { get; } = statement.Verifiers;
@@ -24,23 +34,62 @@ internal sealed class Envelope(WireStatement statement, Quota? quota, Principal 
     /// <summary>Set once some PUBLISH of the program is known to match it.</summary>
     internal bool CanBeSaid { get; set; }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal bool Fits(WireStatement other) =>
         Issuer == other.Issuer && Verifiers.Equals(other.Verifiers) && Auditors == other.Auditors;
+
+    internal bool Fits(WireStatement other, Principal? payer) => Fits(other) && quota?.Payer == payer;
+
+    internal bool IsLike(Envelope other) =>
+        this == other
+        || (
+            quota == other.Quota && Issuer == other.Issuer && Verifiers == other.Verifiers && Auditors == other.Auditors
+        );
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal bool HasAuditors(ValueSet<Principal> auditors) =>
+        ReferenceEquals(auditors, knownAuditors) || Note(Auditors.ContainsAll(auditors), auditors, ref knownAuditors);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal bool HasIssuerIn(ValueSet<Principal> issuers) =>
+        ReferenceEquals(issuers, knownIssuers) || Note(issuers.Contains(Issuer), issuers, ref knownIssuers);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal Said<TRecord> Around<TRecord>(TRecord record)
+        where TRecord : IRecord => new(Issuer, Verifiers, Auditors, record);
+
+    internal WireStatement Around(ReadOnlyMemory<byte> record, int hash) =>
+        new(Issuer, Verifiers, Auditors, recordType, record, hash);
+
+    private static bool Note(bool holds, ValueSet<Principal> set, ref ValueSet<Principal>? known)
+    {
+        known = holds ? set : known;
+        return holds;
+    }
 }
 
 /// <summary>The envelope that each issuer has used last for one record type.</summary>
-/// <param name="core">The node.</param>
-internal sealed class Envelopes(NodeCore core)
+internal struct Envelopes()
 {
-    private readonly Dictionary<Principal, Envelope> last = [];
+    private PrincipalMap<Reference> last = new();
 
-    internal Envelope Of(WireStatement statement, Principal? payer)
+    /// <summary>Starts loading the envelope that an issuer is likely to use.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal readonly void PrefetchOf(Principal issuer)
+    {
+        last.TryGetValue(issuer, out var envelope);
+        Prefetch.Object(envelope.Target);
+    }
+
+    internal Envelope Of(StatementTable table, WireStatement statement, Principal? payer, NodeCore core)
     {
         // The node's own answers differ in their one verifier.
         var key = payer is null && statement.Verifiers.Count == 1 ? statement.Verifiers.MemberAt(0) : statement.Issuer;
-        if (!last.TryGetValue(key, out var envelope) || envelope.Quota?.Payer != payer || !envelope.Fits(statement))
+        ref var place = ref last.GetOrAdd(key);
+        if (Unsafe.As<Envelope?>(place.Target) is not { } envelope || !envelope.Fits(statement, payer))
         {
-            last[key] = envelope = new(statement, payer is { } known ? core.Budgets.Of(known) : null, core.Me);
+            envelope = new(table, statement, payer is { } known ? core.Budgets.Of(known) : null, core.Me);
+            place = new(envelope);
         }
 
         return envelope;

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Numerics;
 
 namespace Mommie.Runtime.Nodes.Matching;
 
@@ -12,8 +13,8 @@ public sealed class Group<TRecord, TPart> : MatchElement
 {
     private readonly NodeCore core;
 
-    // By issuer, in the order in which the issuers came. Nearly always each has one statement.
-    private Issued[] issuers = new Issued[4];
+    // By issuer, in the order in which the issuers came. Nearly always each has one statement. Unused if there is a tally.
+    private Issued[]? issuers;
     private int count;
     private Waits? newIssuers;
 
@@ -36,21 +37,25 @@ public sealed class Group<TRecord, TPart> : MatchElement
     {
         get
         {
-            foreach (var issued in Issuers)
+            for (var i = 0; i < IssuerCount; i++)
             {
-                if (issued.First.Envelope.Quota is null)
+                if (EnvelopeAt(i).Quota is null)
                 {
                     return 0;
                 }
             }
 
-            return count;
+            return IssuerCount;
         }
     }
 
-    internal bool IsEmpty => count == 0;
+    /// <summary>Its statements, unless they are held one by one.</summary>
+    internal Tally? Tally { get; set; }
 
-    private ReadOnlySpan<Issued> Issuers => new(issuers, 0, count);
+    /// <summary>Where it is in the hash table of its <see cref="GroupTable{TRecord, TPart}"/>.</summary>
+    internal int Entry { get; set; }
+
+    internal int IssuerCount => Tally?.Count ?? count;
 
     /// <summary>How many different issuers out of a set said something that satisfies a condition.</summary>
     /// <param name="members">The set.</param>
@@ -60,9 +65,12 @@ public sealed class Group<TRecord, TPart> : MatchElement
     {
         ArgumentNullException.ThrowIfNull(members);
         var satisfying = 0L;
-        foreach (var (first, others) in Issuers)
+        for (var i = 0; i < IssuerCount; i++)
         {
-            if (members.Contains(first.Issuer) && (core.Satisfies(condition, first) || Any(others, condition)))
+            if (
+                members.Contains(EnvelopeAt(i).Issuer)
+                && (core.Satisfies(condition, FirstAt(i)) || Any(OthersAt(i), condition))
+            )
             {
                 satisfying++;
             }
@@ -78,7 +86,7 @@ public sealed class Group<TRecord, TPart> : MatchElement
     /// <returns>Whether there are.</returns>
     /// <exception cref="SpecificationException">Less than one is no quorum.</exception>
     public bool Has(long needed, ValueSet<Principal> members, Func<Said<TRecord>, bool> condition) =>
-        count >= Patterns.Positive(needed) && Count(members, condition) >= needed;
+        IssuerCount >= Patterns.Positive(needed) && Count(members, condition) >= needed;
 
     /// <summary>The same for a pattern that asks only about the verifiers and the auditors.</summary>
     /// <param name="needed">How many issuers are needed.</param>
@@ -87,29 +95,35 @@ public sealed class Group<TRecord, TPart> : MatchElement
     /// <param name="auditors">Who must be an auditor.</param>
     /// <returns>Whether there are enough.</returns>
     /// <exception cref="SpecificationException">Less than one is no quorum.</exception>
-    public bool Has(long needed, ValueSet<Principal> members, bool mustVerify, ValueSet<Principal> auditors)
+    public bool Has(long needed, ValueSet<Principal> members, bool mustVerify, ValueSet<Principal> auditors) =>
+        Has(needed, members, default, mustVerify, auditors);
+
+    /// <summary>The same for issuers out of <c>S MINUS { x }</c>.</summary>
+    /// <param name="needed">How many issuers are needed.</param>
+    /// <param name="members">The set out of which they are taken.</param>
+    /// <param name="except">The member that does not count.</param>
+    /// <param name="mustVerify">Whether the node must be a verifier; otherwise it may be an auditor.</param>
+    /// <param name="auditors">Who must be an auditor.</param>
+    /// <returns>Whether there are enough.</returns>
+    /// <exception cref="SpecificationException">Less than one is no quorum.</exception>
+    public bool Has(
+        long needed,
+        ValueSet<Principal> members,
+        Principal except,
+        bool mustVerify,
+        ValueSet<Principal> auditors
+    )
     {
         ArgumentNullException.ThrowIfNull(members);
-        if (count < Patterns.Positive(needed))
+        if (IssuerCount < Patterns.Positive(needed))
         {
             return false;
         }
 
-        foreach (var (first, others) in Issuers)
-        {
-            var fits = Fits(first.Envelope, mustVerify, auditors);
-            for (var i = 0; !fits && i < others.Count; i++)
-            {
-                fits = Fits(others[i].Envelope, mustVerify, auditors);
-            }
-
-            if (fits && members.Contains(first.Issuer) && --needed == 0)
-            {
-                return true;
-            }
-        }
-
-        return false;
+        var audience = new Audience(members, except, mustVerify, auditors);
+        return Tally is { } tally
+            ? BitOperations.PopCount(tally.Issuers & tally.Voters.Accepted(audience)) >= needed
+            : HasHeld(needed, audience);
     }
 
     /// <summary>The quorums that a pattern with a bound issuer set or a bound map can choose.</summary>
@@ -126,18 +140,19 @@ public sealed class Group<TRecord, TPart> : MatchElement
     )
     {
         var choices = new List<KeyValuePair<Principal, List<TRecord>>>();
-        foreach (var (first, others) in issuers.Take(this.count).Where(i => members.Contains(i.First.Issuer)))
+        foreach (var i in Enumerable.Range(0, IssuerCount).Where(i => members.Contains(EnvelopeAt(i).Issuer)))
         {
-            var records = others
+            var records = OthersAt(i)
                 .ToArray()
-                .Prepend(first)
+                .Select(s => s.Said)
+                .Prepend(FirstAt(i))
                 .Where(s => core.Satisfies(condition, s))
                 .Select(s => s.Record)
                 .Distinct()
                 .ToList();
             if (records.Count > 0)
             {
-                choices.Add(new(first.Issuer, records));
+                choices.Add(new(EnvelopeAt(i).Issuer, records));
             }
         }
 
@@ -154,34 +169,34 @@ public sealed class Group<TRecord, TPart> : MatchElement
         }
     }
 
-    internal override Principal PayerAt(int index) => issuers[index].First.Envelope.Quota!.Payer;
+    internal override Principal PayerAt(int index) => EnvelopeAt(index).Quota!.Payer;
+
+    internal void NoteArrival() => newIssuers?.Changed();
 
     // Whether its issuer is new to the group.
     internal bool Add(Held<TRecord> statement)
     {
-        newIssuers?.Changed();
         var at = IndexOf(statement.Issuer);
         if (at >= 0)
         {
-            issuers[at].Others.Add(statement);
+            issuers![at].Others.Add(statement);
             return false;
         }
 
-        if (count == issuers.Length)
+        if (issuers is null || count == issuers.Length)
         {
-            Array.Resize(ref issuers, 2 * count);
+            Array.Resize(ref issuers, Math.Max(4, 2 * count));
         }
 
         issuers[count++].First = statement;
         return true;
     }
 
-    // Whether nothing is left.
-    internal bool Remove(Held<TRecord> statement)
+    internal void Remove(Held<TRecord> statement)
     {
         if (IndexOf(statement.Issuer) is var at and >= 0)
         {
-            ref var issued = ref issuers[at];
+            ref var issued = ref issuers![at];
             if (issued.First != statement)
             {
                 issued.Others.Remove(statement);
@@ -201,13 +216,35 @@ public sealed class Group<TRecord, TPart> : MatchElement
                 issuers[count] = default;
             }
         }
-
-        return IsGone = count == 0;
     }
 
-    // A statement in a group is visible to the node.
-    private static bool Fits(Envelope envelope, bool mustVerify, ValueSet<Principal> auditors) =>
-        (!mustVerify || envelope.IsForMe) && envelope.Auditors.ContainsAll(auditors);
+    internal void Retire() => IsGone = true;
+
+    private Envelope EnvelopeAt(int index) => Tally?.EnvelopeAt(index) ?? issuers![index].First.Envelope;
+
+    private Said<TRecord> FirstAt(int index) =>
+        Tally is { } tally ? tally.EnvelopeAt(index).Around((TRecord)tally.Record) : issuers![index].First.Said;
+
+    private Bucket<Held<TRecord>> OthersAt(int index) => Tally is null ? issuers![index].Others : default;
+
+    private bool HasHeld(long needed, in Audience audience)
+    {
+        foreach (var (first, others) in issuers.AsSpan(0, count))
+        {
+            var fits = audience.Accepts(first.Envelope);
+            for (var i = 0; !fits && i < others.Count; i++)
+            {
+                fits = audience.Accepts(others[i].Envelope);
+            }
+
+            if (fits && --needed == 0)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     private bool Any(Bucket<Held<TRecord>> statements, Func<Said<TRecord>, bool> condition)
     {
@@ -226,7 +263,7 @@ public sealed class Group<TRecord, TPart> : MatchElement
     {
         // Statements are mostly retired in the order in which they came.
         var at = 0;
-        while (at < count && issuers[at].First.Issuer != issuer)
+        while (at < count && issuers![at].First.Issuer != issuer)
         {
             at++;
         }

@@ -1,14 +1,31 @@
 using System.ComponentModel;
 using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
+using Mommie.Runtime.Sharing;
 
 namespace Mommie.Runtime.Nodes.Matching;
+
+/// <summary>A grouping whose groups can be tallies.</summary>
+internal interface ITallyGroups
+{
+    /// <summary>Makes the group of a new, empty tally.</summary>
+    /// <returns>False if the record has a group already.</returns>
+    bool TryOpen(Tally tally);
+
+    /// <summary>The tally has another issuer.</summary>
+    void Added(Tally tally);
+
+    /// <summary>The tally has lost its last issuer.</summary>
+    void Emptied(Tally tally);
+
+    /// <summary>Moves a statement from its tally into its group.</summary>
+    void Expand(Tally tally, MatchElement statement);
+}
 
 /// <summary>The statements of one type, grouped by a part of their records.</summary>
 /// <typeparam name="TRecord">The type of the records.</typeparam>
 /// <typeparam name="TPart">The part.</typeparam>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>
+public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>, ITallyGroups
     where TRecord : class, IRecord
     where TPart : notnull
 {
@@ -17,22 +34,27 @@ public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>
 
     // The first grouping of a table keeps each statement's group in the statement, and so rarely hashes a part.
     private readonly bool isFirst;
-    private readonly Dictionary<TPart, Group<TRecord, TPart>> groups = [];
-    private readonly ArrivalOrder<Group<TRecord, TPart>> ordered = new();
+    private readonly Action expandTallies;
+    private readonly ArrivalOrder ordered = new();
+    private HashTable<Reference> groups = new();
     private IIndex<Group<TRecord, TPart>>[] indices = [];
 
-    internal GroupTable(NodeCore core, Func<TRecord, TPart> part, bool isFirst)
+    internal GroupTable(NodeCore core, Func<TRecord, TPart> part, bool isFirst, Action expandTallies)
     {
         this.core = core;
         this.part = part;
         this.isFirst = isFirst;
+        this.expandTallies = expandTallies;
     }
 
     /// <summary>Called when the first statement of a group has come.</summary>
     public Action<Group<TRecord, TPart>>? Opened { get; set; }
 
     /// <summary>Every group, ordered like <see cref="StatementTable{TRecord}.All"/>.</summary>
-    public IReadOnlyCollection<Group<TRecord, TPart>> All => core.ReplaysFormat2 ? groups.Values : ordered;
+    public IReadOnlyCollection<Group<TRecord, TPart>> All =>
+        core.ReplaysFormat2
+            ? [.. Enumerable.Range(0, groups.Length).Where(at => groups.IsInUse(at)).Select(GroupAt)]
+            : ordered.As<Group<TRecord, TPart>>();
 
     /// <summary>Groups by a value that a pattern asks for.</summary>
     /// <typeparam name="TKey">The type of the value.</typeparam>
@@ -41,24 +63,83 @@ public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>
     public Index<Group<TRecord, TPart>, TKey> IndexBy<TKey>(Func<Group<TRecord, TPart>, TKey> key)
         where TKey : notnull
     {
-        var index = new Index<Group<TRecord, TPart>, TKey>(core, key);
+        var index = new Index<Group<TRecord, TPart>, TKey>(core, key) { Number = indices.Length };
         indices = [.. indices, index];
         return index;
     }
 
     void IIndex<Held<TRecord>>.Add(Held<TRecord> statement)
     {
-        var group = KnownGroup(statement) ?? FindOrMake(part(statement.Record));
+        var group = KnownGroup(statement) ?? FindOrMake(statement.Record);
         if (isFirst)
         {
             statement.Group = group;
         }
 
-        var isNew = group.IsEmpty;
-        var isNewIssuer = group.Add(statement);
+        if (group.Tally is not null)
+        {
+            expandTallies();
+        }
+
+        var isNew = group.IssuerCount == 0;
+        Announce(group, isNew, isNewIssuer: group.Add(statement));
+    }
+
+    void IIndex<Held<TRecord>>.Remove(Held<TRecord> statement)
+    {
+        if ((KnownGroup(statement) ?? Find(part(statement.Record), out _)) is { } group)
+        {
+            group.Remove(statement);
+            if (group.IssuerCount == 0)
+            {
+                Close(group);
+            }
+        }
+    }
+
+    void IIndex<Held<TRecord>>.Clear()
+    {
+        groups = new();
+        ordered.Clear();
+        Array.ForEach(indices, index => index.Clear());
+    }
+
+    bool ITallyGroups.TryOpen(Tally tally)
+    {
+        var group = FindOrMake(Unsafe.As<TRecord>(tally.Record));
+        if (group.IssuerCount > 0)
+        {
+            return false;
+        }
+
+        (group.Tally, tally.Group) = (tally, group);
+        return true;
+    }
+
+    void ITallyGroups.Added(Tally tally) => Announce(GroupOf(tally), isNew: tally.Count == 1, isNewIssuer: true);
+
+    void ITallyGroups.Emptied(Tally tally)
+    {
+        GroupOf(tally).Tally = null;
+        Close(GroupOf(tally));
+    }
+
+    void ITallyGroups.Expand(Tally tally, MatchElement statement)
+    {
+        GroupOf(tally).Tally = null;
+        GroupOf(tally).Add((Held<TRecord>)statement);
+    }
+
+    private static Group<TRecord, TPart> GroupOf(Tally tally) => Unsafe.As<Group<TRecord, TPart>>(tally.Group!);
+
+    private Group<TRecord, TPart> GroupAt(int position) => Unsafe.As<Group<TRecord, TPart>>(groups[position].Target);
+
+    private void Announce(Group<TRecord, TPart> group, bool isNew, bool isNewIssuer)
+    {
+        group.NoteArrival();
         if (isNew)
         {
-            ordered.Add(group);
+            ordered.Add(group, group.Arrival = core.NextArrival());
             foreach (var index in indices)
             {
                 index.Add(group);
@@ -73,33 +154,44 @@ public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>
         }
     }
 
-    void IIndex<Held<TRecord>>.Remove(Held<TRecord> statement)
+    private void Close(Group<TRecord, TPart> group)
     {
-        if (
-            (KnownGroup(statement) ?? groups.GetValueOrDefault(part(statement.Record))) is { } group
-            && group.Remove(statement)
-        )
+        group.Retire();
+        groups.RemoveAt(group.Entry);
+        ordered.Remove(group.Arrival);
+        core.JoinQuotas.Refund(group);
+        foreach (var index in indices)
         {
-            groups.Remove(group.Part);
-            ordered.Remove(group);
-            core.JoinQuotas.Refund(group);
-            foreach (var index in indices)
-            {
-                index.Remove(group);
-            }
+            index.Remove(group);
         }
-    }
-
-    void IIndex<Held<TRecord>>.Clear()
-    {
-        groups.Clear();
-        ordered.Clear();
-        Array.ForEach(indices, index => index.Clear());
     }
 
     private Group<TRecord, TPart>? KnownGroup(Held<TRecord> statement) =>
         isFirst ? Unsafe.As<Group<TRecord, TPart>>(statement.Group) : null;
 
-    private Group<TRecord, TPart> FindOrMake(TPart key) =>
-        CollectionsMarshal.GetValueRefOrAddDefault(groups, key, out _) ??= new(core, key);
+    private Group<TRecord, TPart>? Find(TPart key, out int hash)
+    {
+        hash = SetParts<TPart>.HashOf(key);
+        foreach (var at in groups.Find(hash))
+        {
+            if (SetParts<TPart>.AreEqual(GroupAt(at).Part, key))
+            {
+                return GroupAt(at);
+            }
+        }
+
+        return null;
+    }
+
+    private Group<TRecord, TPart> FindOrMake(TRecord record)
+    {
+        var key = part(record);
+        if (Find(key, out var hash) is not { } group)
+        {
+            group = new(core, key);
+            group.Entry = groups.Add(hash, new(group));
+        }
+
+        return group;
+    }
 }

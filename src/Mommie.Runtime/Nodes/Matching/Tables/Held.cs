@@ -24,14 +24,16 @@ internal interface IHeldStatement
 public sealed class Held<TRecord> : MatchElement, IHeldStatement
     where TRecord : class, IRecord
 {
+    // The host pins the content of a Merkle root for as long as this very object lives. Any other statement is made anew.
+    private readonly WireStatement? pinning;
+    private TRecord? record;
+
     internal Held(WireStatement wire, TRecord record, Envelope envelope)
-    {
-        Wire = wire;
-        Record = record;
-        Envelope = envelope;
-        Length = wire.Record.Length;
-        MayContainRoot = ChunkStore.MayContainRoot(wire.Record.Span);
-    }
+        : this(wire.Record, wire.RecordHash, record, envelope) =>
+        pinning = ChunkStore.MayContainRoot(wire.Record.Span) ? wire : null;
+
+    internal Held(ReadOnlyMemory<byte> bytes, int hash, TRecord record, Envelope envelope) =>
+        (Bytes, Hash, this.record, Envelope) = (bytes, hash, record, envelope);
 
     /// <summary>The statement as patterns see it.</summary>
     public Said<TRecord> Said
@@ -41,13 +43,17 @@ public sealed class Held<TRecord> : MatchElement, IHeldStatement
     }
 
     /// <summary>The statement as it travels.</summary>
-    public WireStatement Wire { get; }
+    public WireStatement Wire => pinning ?? Envelope.Around(Bytes, Hash);
 
     /// <summary>Who vouches.</summary>
     public Principal Issuer => Envelope.Issuer;
 
     /// <summary>What is said.</summary>
-    public TRecord Record { get; internal set; }
+    public TRecord Record
+    {
+        get => record ?? DecodeAgain();
+        internal set => record = value;
+    }
 
     /// <summary>Whether the node said that it will not need the statement again.</summary>
     public bool IsRetired
@@ -56,19 +62,29 @@ public sealed class Held<TRecord> : MatchElement, IHeldStatement
         internal set => IsGone = value;
     }
 
+    /// <summary>Whether the node is a verifier.</summary>
+    public bool IsForMe => Envelope.IsForMe;
+
     Principal? IHeldStatement.Payer => Envelope.Quota?.Payer;
 
     long IHeldStatement.Arrival => Arrival;
 
     internal Envelope Envelope { get; }
 
-    /// <summary>The length of the record's bytes. By the time of its retirement those are out of the processor's cache.</summary>
-    internal int Length { get; }
+    internal ReadOnlyMemory<byte> Bytes { get; }
 
-    internal bool MayContainRoot { get; }
+    /// <summary>The <see cref="WireStatement.RecordHash"/> of the statement.</summary>
+    internal int Hash { get; }
+
+    /// <summary>Null after <see cref="DropRecord"/>, until the record is read again.</summary>
+    internal TRecord? DecodedRecord => record;
+
+    internal override bool IsGoneForGood => IsGone && !((StatementTable<TRecord>)Envelope.Table).KeepsRetired;
+
+    internal bool MayContainRoot => pinning is not null;
 
     /// <summary>Where it is in its <see cref="StatementSet{TRecord}"/>.</summary>
-    internal int Entry { get; set; } = StatementSet<TRecord>.NoEntry;
+    internal int Entry { get; set; } = HashTable.None;
 
     /// <summary>The next statement with the same record.</summary>
     internal Held<TRecord>? Sibling { get; set; }
@@ -76,12 +92,32 @@ public sealed class Held<TRecord> : MatchElement, IHeldStatement
     /// <summary>Its group in the first grouping of its table.</summary>
     internal MatchElement? Group { get; set; }
 
-    internal long Arrival { get; set; }
-
     /// <summary>Whether <see cref="Record"/> is as a body computed it, rather than decoded from bytes.</summary>
     internal bool IsComputed { get; set; }
 
     internal override int PayerCount => Envelope.Quota is null ? 0 : 1;
 
+    /// <summary>Whether all of a constant set are auditors. The answer is cached.</summary>
+    /// <param name="auditors">The set.</param>
+    /// <returns>Whether they are.</returns>
+    public bool HasAuditors(ValueSet<Principal> auditors) => Envelope.HasAuditors(auditors);
+
+    /// <summary>Whether the issuer is in a constant set. The answer is cached.</summary>
+    /// <param name="issuers">The set.</param>
+    /// <returns>Whether it is.</returns>
+    public bool HasIssuerIn(ValueSet<Principal> issuers) => Envelope.HasIssuerIn(issuers);
+
     internal override Principal PayerAt(int index) => Envelope.Quota!.Payer;
+
+    // The sets of a computed record have another order than those of a decoded one, and a root's record pins its content.
+    internal override void DropRecord()
+    {
+        if (!IsComputed && !MayContainRoot)
+        {
+            record = null;
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private TRecord DecodeAgain() => record = ((StatementTable<TRecord>)Envelope.Table).DecodeAgain(Wire);
 }

@@ -1,5 +1,6 @@
 using System.ComponentModel;
-using System.Runtime.InteropServices;
+using System.Runtime.CompilerServices;
+using Mommie.Runtime.Sharing;
 
 namespace Mommie.Runtime.Nodes.Matching;
 
@@ -24,7 +25,16 @@ public sealed class Index<TElement, TKey>(NodeCore core, Func<TElement, TKey> ke
     where TElement : class
     where TKey : notnull
 {
-    private readonly Dictionary<TKey, Bucket<TElement>> elements = [];
+    private const int MinDeferred = 1024;
+
+    // Keys are not stored: that of a bucket is read from its first element.
+    private HashTable<Bucket<TElement>> buckets = new();
+
+    // In a large index the newest element is entered at the next operation, by when its slot has been loaded.
+    private (TElement? Element, TKey Value, int Hash) pending;
+
+    /// <summary>Which of <see cref="MatchElement.IndexPositions"/> its elements reserve for it, if any.</summary>
+    internal int Number { get; init; } = IndexPositions.Length;
 
     /// <summary>A copy of <see cref="Find"/>, for C# that an older version generated.</summary>
     /// <param name="value">The value.</param>
@@ -34,28 +44,98 @@ public sealed class Index<TElement, TKey>(NodeCore core, Func<TElement, TKey> ke
     /// <summary>The elements with a value.</summary>
     /// <param name="value">The value.</param>
     /// <returns>The elements, in the order in which they came.</returns>
-    public Bucket<TElement> Find(TKey value) => elements.TryGetValue(value, out var found) ? found : default;
+    public Bucket<TElement> Find(TKey value)
+    {
+        EnterPending();
+        return buckets.Count > 0 && PositionOf(value, SetParts<TKey>.HashOf(value)) is var at and not HashTable.None
+            ? buckets[at]
+            : default;
+    }
 
-    void IIndex<TElement>.Clear() => elements.Clear();
+    void IIndex<TElement>.Clear() => (buckets, pending) = (new(), default);
 
     void IIndex<TElement>.Add(TElement element)
     {
-        if (core.TryValue(key, element, out var value))
+        EnterPending();
+        if (!core.TryValue(key, element, out var value))
         {
-            CollectionsMarshal.GetValueRefOrAddDefault(elements, value, out _).Add(element);
+            Reserve(element, HashTable.None);
+            return;
+        }
+
+        var hash = SetParts<TKey>.HashOf(value);
+        if (buckets.Count < MinDeferred)
+        {
+            Enter(element, value, hash);
+        }
+        else
+        {
+            buckets.PrefetchSlot(hash);
+            pending = (element, value, hash);
         }
     }
 
-    // Most values have one element, so the entry is taken out at once and put back if others remain.
     void IIndex<TElement>.Remove(TElement element)
     {
-        if (core.TryValue(key, element, out var value) && elements.Remove(value, out var bucket))
+        EnterPending();
+        var at =
+            Number < IndexPositions.Length ? Unsafe.As<MatchElement>(element).IndexPositions[Number] : HashTable.None;
+        if (at == HashTable.None && core.TryValue(key, element, out var value))
         {
-            bucket.Remove(element);
-            if (bucket.Count > 0)
-            {
-                elements.Add(value, bucket);
-            }
+            at = PositionOf(value, SetParts<TKey>.HashOf(value));
+        }
+
+        if (at != HashTable.None && buckets[at].Remove(element))
+        {
+            buckets.RemoveAt(at);
         }
     }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void EnterPending()
+    {
+        if (pending.Element is not null)
+        {
+            Enter(pending.Element, pending.Value, pending.Hash);
+            pending = default;
+        }
+    }
+
+    private void Enter(TElement element, TKey value, int hash)
+    {
+        var at = PositionOf(value, hash) is var known and not HashTable.None ? known : buckets.Add(hash, default);
+        buckets[at].Add(element);
+        Reserve(element, at);
+    }
+
+    private void Reserve(TElement element, int position)
+    {
+        if (Number < IndexPositions.Length)
+        {
+            Unsafe.As<MatchElement>(element).IndexPositions[Number] = position;
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private int PositionOf(TKey value, int hash)
+    {
+        foreach (var at in buckets.Find(hash))
+        {
+            if (SetParts<TKey>.AreEqual(key(buckets[at][0]), value))
+            {
+                return at;
+            }
+        }
+
+        return HashTable.None;
+    }
+}
+
+/// <summary>Where an element is in the first indices of its table, so that it is removed without reading its record.</summary>
+[InlineArray(Length)]
+internal struct IndexPositions
+{
+    internal const int Length = 2;
+
+    private int first;
 }

@@ -3,80 +3,83 @@ using System.Buffers.Binary;
 namespace Mommie.Runtime.Nodes.Matching;
 
 /// <summary>
-/// The recent records of a type that recurs inside other records, as a request does in each phase of a protocol. The caches
-/// are direct-mapped, so a collision only costs a decoding or an encoding.
+/// The recent records of a type that recurs inside other records, as a request does in each phase of a protocol. They lie in a
+/// ring, in the order in which later phases mostly ask for them. Its two indices are direct-mapped, so a collision only costs a
+/// decoding or an encoding.
 /// </summary>
 /// <param name="principals">How many principals there are. About as many records are in flight.</param>
 internal sealed class InternedRecords(int principals)
 {
-    private const int MinSlots = 8;
-    private const int SlotsPerRecord = 8;
+    private const int EntriesPerRecord = 2;
+    private const int SlotsPerEntry = 8;
+    private const int MaxEntries = 1 << 16;
 
-    // Inside another record the length is not known before decoding, so the first bytes are the key.
-    private Slot[] byPrefix = new Slot[MinSlots];
-    private Slot[] byValue = new Slot[MinSlots];
+    private Entry[] ring = new Entry[EntriesPerRecord];
+    private Slot[] slots = new Slot[EntriesPerRecord * SlotsPerEntry];
+    private int next;
 
     /// <summary>The remembered record whose encoding the bytes begin with; null if there is none.</summary>
     internal object? FindAtStart(ReadOnlySpan<byte> bytes, out int length)
     {
-        var known = bytes.Length < sizeof(long) ? default : Find(byPrefix, PrefixHash(bytes));
-        length = known.Statement?.Record.Length ?? 0;
-        return length > 0 && bytes.StartsWith(known.Statement!.Record.Span) ? known.Record : null;
+        length = 0;
+        if (!BinaryPrimitives.TryReadInt64LittleEndian(bytes, out var prefix))
+        {
+            return null;
+        }
+
+        ref readonly var known = ref ring[SlotOf(Integers.Hash(prefix)).ByPrefix];
+        length = known.Bytes.Length;
+        return known.Prefix == prefix && bytes.StartsWith(known.Bytes.Span) ? known.Record : null;
     }
 
-    /// <summary>A statement that encodes this very object; null if none is remembered.</summary>
-    internal WireStatement? FindSource(object record)
+    /// <summary>The encoding of this very object; empty if none is remembered.</summary>
+    internal ReadOnlySpan<byte> EncodingOf(object record)
     {
-        var known = Find(byValue, record.GetHashCode());
-        return ReferenceEquals(known.Record, record) ? known.Statement : null;
+        ref readonly var known = ref ring[SlotOf(record.GetHashCode()).ByValue];
+        return ReferenceEquals(known.Record, record) ? known.Bytes.Span : default;
     }
 
-    /// <summary>Remembers a small record. It stays in memory until another one takes its slots.</summary>
-    /// <param name="statement">Its statement.</param>
+    /// <summary>Remembers a small record. It stays in memory until the ring has come round.</summary>
+    /// <param name="bytes">Its encoding.</param>
     /// <param name="record">The record.</param>
     /// <param name="held">How many statements of its type the node holds.</param>
-    internal void Remember(WireStatement statement, object record, int held)
+    internal void Remember(ReadOnlyMemory<byte> bytes, object record, int held)
     {
-        var bytes = statement.Record.Span;
-        if (bytes.Length < sizeof(long))
+        // Inside another record the length is not known before decoding, so the first bytes are the key.
+        if (!BinaryPrimitives.TryReadInt64LittleEndian(bytes.Span, out var prefix))
         {
             return;
         }
 
-        if (Math.Min(held, principals) * SlotsPerRecord > byPrefix.Length)
+        if (Math.Min(held, principals) * EntriesPerRecord > ring.Length && ring.Length < MaxEntries)
         {
-            (byPrefix, byValue) = (Doubled(byPrefix), Doubled(byValue));
+            Grow();
         }
 
-        Enter(byPrefix, new(PrefixHash(bytes), statement, record));
-        Enter(byValue, new(record.GetHashCode(), statement, record));
+        Enter(new(prefix, bytes, record));
     }
 
-    private static int PrefixHash(ReadOnlySpan<byte> bytes) =>
-        HashCode.Combine(
-            BinaryPrimitives.ReadInt32LittleEndian(bytes),
-            BinaryPrimitives.ReadInt32LittleEndian(bytes[sizeof(int)..])
-        );
+    private ref Slot SlotOf(int hash) => ref slots[HashTable.Mix(hash) & (slots.Length - 1)];
 
-    // Comparing the hash first avoids a cache miss on an old statement.
-    private static Slot Find(Slot[] slots, int hash) =>
-        slots[hash & (slots.Length - 1)] is var slot && slot.Hash == hash ? slot : default;
-
-    private static void Enter(Slot[] slots, Slot slot) => slots[slot.Hash & (slots.Length - 1)] = slot;
-
-    private static Slot[] Doubled(Slot[] slots)
+    private void Enter(in Entry entry)
     {
-        var larger = new Slot[2 * slots.Length];
-        foreach (var slot in slots)
-        {
-            if (slot.Record is not null)
-            {
-                Enter(larger, slot);
-            }
-        }
-
-        return larger;
+        ring[next] = entry;
+        SlotOf(Integers.Hash(entry.Prefix)).ByPrefix = SlotOf(entry.Record!.GetHashCode()).ByValue = (ushort)next;
+        next = (next + 1) & (ring.Length - 1);
     }
 
-    private readonly record struct Slot(int Hash, WireStatement? Statement, object? Record);
+    private void Grow()
+    {
+        Entry[] oldestFirst = [.. ring.AsSpan(next), .. ring.AsSpan(0, next)];
+        (ring, slots, next) = (new Entry[2 * ring.Length], new Slot[2 * slots.Length], 0);
+        foreach (var entry in oldestFirst.Where(entry => entry.Record is not null))
+        {
+            Enter(entry);
+        }
+    }
+
+    private readonly record struct Entry(long Prefix, ReadOnlyMemory<byte> Bytes, object? Record);
+
+    // Indices of the ring.
+    private record struct Slot(ushort ByPrefix, ushort ByValue);
 }

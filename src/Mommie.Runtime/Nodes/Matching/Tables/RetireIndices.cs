@@ -9,6 +9,8 @@ internal sealed class RetireIndices<TRecord>(NodeCore core, Func<IEnumerable<Hel
 {
     private (int Field, bool ByIssuer, IIndex<Held<TRecord>> Index)[] indices = [];
 
+    internal bool IsEmpty => indices.Length == 0;
+
     /// <summary>The statements that say a value in a field, and that have the issuer unless it is null.</summary>
     internal Bucket<Held<TRecord>> Find<TKey>(Principal? issuer, int field, Func<TRecord, TKey> read, TKey value)
         where TKey : notnull

@@ -1,52 +1,57 @@
+using System.Runtime.CompilerServices;
+
 namespace Mommie.Runtime.Nodes.Matching;
 
 /// <summary>
-/// The statements of a table, by the bytes of their records. The statements that say the same record form a chain, so one
-/// lookup finds a duplicate, the decoded record and its group, and removal needs no lookup.
+/// The statements of a table, by the bytes of their records. The statements that say the same record form a chain or a
+/// <see cref="Tally"/>, so one lookup finds a duplicate, the decoded record and its group, and removal needs no lookup.
 /// </summary>
 /// <typeparam name="TRecord">The type of the records.</typeparam>
-internal sealed class StatementSet<TRecord>
+internal struct StatementSet<TRecord>()
     where TRecord : class, IRecord
 {
     /// <summary>No statement says the record.</summary>
-    internal const int NoEntry = -1;
+    internal const int NoEntry = HashTable.None;
 
     private const int InDictionary = -2;
 
     // Any number of clients, or of one liar's envelopes, may say one record. The rest of them is in the dictionary.
-    private const int MaxChain = 16;
+    private const int MaxChain = Tally.MaxIssuers;
 
-    private readonly Dictionary<StatementKey, Held<TRecord>> unchained = [];
-
-    // A bucket, like Entry.Next and `free`, is an index of `entries` plus one. There are two buckets for each entry.
-    private int[] buckets = new int[2];
-    private Entry[] entries = new Entry[1];
-    private int used;
-    private int free;
-
-    internal int Count { get; private set; }
+    private Dictionary<StatementKey, Held<TRecord>>? unchained;
+    private HashTable<Reference> entries = new();
 
     /// <summary>The statements in the order of a dictionary, which old logs depend on; null if some are chained.</summary>
-    internal IReadOnlyCollection<Held<TRecord>>? InDictionaryOrder =>
-        unchained.Count == Count ? unchained.Values : null;
+    internal readonly IReadOnlyCollection<Held<TRecord>>? InDictionaryOrder =>
+        entries.Count == 0 ? unchained?.Values : null;
 
-    /// <summary>The entry of the statement's record, which is valid until the set changes.</summary>
-    internal int EntryOf(WireStatement statement)
+    /// <summary>The entry of the statement's record, which is valid as long as some statement says the record.</summary>
+    internal readonly int EntryOf(WireStatement statement)
     {
-        var hash = statement.RecordHash;
-        var at = BucketOf(hash) - 1;
-        while (at != NoEntry && !(entries[at].Hash == hash && entries[at].First!.Wire.HasRecordOf(statement)))
+        var wanted = statement.Record.Span;
+        foreach (var entry in entries.Find(statement.RecordHash))
         {
-            at = entries[at].Next - 1;
+            var bytes = TallyOf(entry)?.Bytes ?? FirstOf(entry)!.Bytes;
+            if (bytes.Span.SequenceEqual(wanted))
+            {
+                return entry;
+            }
         }
 
-        return at;
+        return NoEntry;
     }
 
-    /// <summary>The start of an entry's chain; null for <see cref="NoEntry"/>.</summary>
-    internal Held<TRecord>? FirstOf(int entry) => entry == NoEntry ? null : entries[entry].First;
+    /// <summary>The tally of an entry; null if it has a chain, and for <see cref="NoEntry"/>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal readonly Tally? TallyOf(int entry) => entry == NoEntry ? null : entries[entry].Target as Tally;
 
-    internal Held<TRecord>? Find(WireStatement statement, int entry)
+    /// <summary>The start of an entry's chain; null if it has a tally, and for <see cref="NoEntry"/>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal readonly Held<TRecord>? FirstOf(int entry) =>
+        entry == NoEntry || entries[entry].Target is Tally ? null : Unsafe.As<Held<TRecord>>(entries[entry].Target);
+
+    /// <summary>The equal statement; null if there is none, or if it is in a tally.</summary>
+    internal readonly Held<TRecord>? Find(WireStatement statement, int entry)
     {
         for (var held = FirstOf(entry); held is not null; held = held.Sibling)
         {
@@ -56,20 +61,23 @@ internal sealed class StatementSet<TRecord>
             }
         }
 
-        return unchained.Count > 0 && unchained.TryGetValue(statement, out var other) ? other : null;
+        return unchained is { Count: > 0 } && unchained.TryGetValue(statement, out var other) ? other : null;
     }
 
-    /// <summary>Adds a statement that is not in the set.</summary>
+    /// <summary>Adds a statement that is not in the set. The first statement of an expanded tally takes over its entry.</summary>
     /// <param name="held">The statement.</param>
     /// <param name="entry">The entry of its record.</param>
     /// <param name="mayChain">False puts it into the dictionary.</param>
     internal void Add(Held<TRecord> held, int entry, bool mayChain)
     {
-        Count++;
         held.Sibling = null;
         if (mayChain && entry == NoEntry)
         {
-            held.Entry = AddEntry(held);
+            held.Entry = entries.Add(held.Hash, new(held));
+        }
+        else if (mayChain && TallyOf(entry) is not null)
+        {
+            (entries[entry], held.Entry) = (new(held), entry);
         }
         else if (mayChain && LastIfRoom(entry) is { } last)
         {
@@ -77,10 +85,14 @@ internal sealed class StatementSet<TRecord>
         }
         else
         {
-            unchained.Add(held.Wire, held);
+            (unchained ??= []).Add(held.Wire, held);
             held.Entry = InDictionary;
         }
     }
+
+    internal void Add(Tally tally) => tally.Entry = entries.Add(tally.Hash, new(tally));
+
+    internal void Remove(Tally tally) => entries.RemoveAt(tally.Entry);
 
     /// <summary>Removes a statement.</summary>
     /// <returns>Whether it was in the set.</returns>
@@ -91,7 +103,7 @@ internal sealed class StatementSet<TRecord>
             case NoEntry:
                 return false;
             case InDictionary:
-                unchained.Remove(held.Wire);
+                unchained!.Remove(held.Wire);
                 break;
             default:
                 Unlink(held);
@@ -99,23 +111,12 @@ internal sealed class StatementSet<TRecord>
         }
 
         (held.Entry, held.Sibling) = (NoEntry, null);
-        Count--;
         return true;
     }
 
-    internal void Clear()
+    private readonly Held<TRecord>? LastIfRoom(int entry)
     {
-        unchained.Clear();
-        Array.Clear(buckets);
-        Array.Clear(entries);
-        (used, free, Count) = (0, 0, 0);
-    }
-
-    private ref int BucketOf(int hash) => ref buckets[hash & (buckets.Length - 1)];
-
-    private Held<TRecord>? LastIfRoom(int entry)
-    {
-        var (last, length) = (entries[entry].First!, 1);
+        var (last, length) = (FirstOf(entry)!, 1);
         for (; last.Sibling is { } next; length++)
         {
             last = next;
@@ -124,43 +125,11 @@ internal sealed class StatementSet<TRecord>
         return length < MaxChain ? last : null;
     }
 
-    private int AddEntry(Held<TRecord> first)
-    {
-        if (free == 0 && used == entries.Length)
-        {
-            Grow();
-        }
-
-        var at = free == 0 ? used++ : free - 1;
-        ref var entry = ref entries[at];
-        free = entry.Next;
-        (entry.Hash, entry.First) = (first.Wire.RecordHash, first);
-        Link(at);
-        return at;
-    }
-
-    private void Link(int at)
-    {
-        ref var bucket = ref BucketOf(entries[at].Hash);
-        (entries[at].Next, bucket) = (bucket, at + 1);
-    }
-
-    private void Grow()
-    {
-        Array.Resize(ref entries, 2 * used);
-        buckets = new int[2 * entries.Length];
-        for (var at = 0; at < used; at++)
-        {
-            Link(at);
-        }
-    }
-
     private void Unlink(Held<TRecord> held)
     {
-        ref var entry = ref entries[held.Entry];
-        if (entry.First != held)
+        var before = FirstOf(held.Entry)!;
+        if (before != held)
         {
-            var before = entry.First!;
             while (before.Sibling != held)
             {
                 before = before.Sibling!;
@@ -168,22 +137,13 @@ internal sealed class StatementSet<TRecord>
 
             before.Sibling = held.Sibling;
         }
-        else if ((entry.First = held.Sibling) is null)
+        else if (held.Sibling is { } next)
         {
-            ref var link = ref BucketOf(entry.Hash);
-            while (link != held.Entry + 1)
-            {
-                link = ref entries[link - 1].Next;
-            }
-
-            (link, entry.Next, free) = (entry.Next, free, held.Entry + 1);
+            entries[held.Entry] = new(next);
         }
-    }
-
-    private struct Entry
-    {
-        internal Held<TRecord>? First;
-        internal int Hash;
-        internal int Next;
+        else
+        {
+            entries.RemoveAt(held.Entry);
+        }
     }
 }

@@ -23,6 +23,9 @@ public abstract class StatementTable
 
     internal abstract int Count { get; }
 
+    /// <summary>Whether some statements may be in a <see cref="Tally"/>.</summary>
+    internal abstract bool HasTallies { get; }
+
     internal abstract IEnumerable<Statement> Statements { get; }
 
     /// <summary>Everything that a snapshot holds of the table.</summary>
@@ -50,6 +53,9 @@ public abstract class StatementTable
 
     /// <summary>Carries out a RETIRE of one of the table's statements.</summary>
     internal abstract void Remove(MatchElement statement);
+
+    /// <summary>The same for the statement that arrived at a time, if it is still held.</summary>
+    internal abstract void Remove(long arrival);
 
     internal abstract WireStatement? Find(Statement statement);
 

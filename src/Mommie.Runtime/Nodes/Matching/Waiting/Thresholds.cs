@@ -1,6 +1,5 @@
 using System.ComponentModel;
-using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
+using Mommie.Runtime.Sharing;
 
 namespace Mommie.Runtime.Nodes.Matching;
 
@@ -13,12 +12,12 @@ namespace Mommie.Runtime.Nodes.Matching;
 public sealed class Thresholds<TKey> : Waiting
     where TKey : notnull
 {
-    private readonly Dictionary<TKey, ThresholdQueue> waiting = [];
     private readonly ThresholdQueues queues;
     private readonly Func<TKey, long> bound;
-    private readonly Func<ValueMap<TKey, long>>? bounds;
-    private readonly List<int> changed = [];
-    private ValueMap<TKey, long>? seen;
+    private readonly EntryChanges<TKey>? entries;
+
+    // The position of a key is the number of its queue.
+    private HashTable<TKey> keys = new();
     private int addsUntilSweep = ThresholdQueues.MinSweep;
 
     /// <summary>Waits for the bound of a condition.</summary>
@@ -59,7 +58,7 @@ public sealed class Thresholds<TKey> : Waiting
     )
         : this(core, bounds, key => bounds()[key], holds, isLargestFirst, changes) { }
 
-    /// <summary>The same for a bound that is computed from one entry of a map.</summary>
+    /// <summary>The same for a bound that is computed from one entry of a map, in C# that an older version generated.</summary>
     /// <param name="core">The node.</param>
     /// <param name="bounds">The map.</param>
     /// <param name="bound">The bound. Of the node's state it reads only the map's entry for its key.</param>
@@ -74,7 +73,28 @@ public sealed class Thresholds<TKey> : Waiting
         bool isLargestFirst,
         params ReadOnlySpan<Waits> changes
     )
-        : this(core, bound, holds, isLargestFirst, changes) => this.bounds = bounds;
+        : this(core, bound, holds, isLargestFirst, changes) => entries = new(bounds);
+
+    /// <summary>The same for a variable that is updated in place.</summary>
+    /// <param name="core">The node.</param>
+    /// <param name="bounds">The variable.</param>
+    /// <param name="bound">The bound. Of the node's state it reads only the variable's entry for its key.</param>
+    /// <param name="holds">The condition, on a match's number and the bound.</param>
+    /// <param name="isLargestFirst">Whether the condition holds of larger numbers first.</param>
+    /// <param name="changes">Says that the variable has changed.</param>
+    public Thresholds(
+        NodeCore core,
+        MapVariable<TKey, long> bounds,
+        Func<TKey, long> bound,
+        Func<long, long, bool> holds,
+        bool isLargestFirst,
+        params ReadOnlySpan<Waits> changes
+    )
+        : this(core, bound, holds, isLargestFirst, changes)
+    {
+        ArgumentNullException.ThrowIfNull(bounds);
+        entries = new(bounds);
+    }
 
     /// <summary>Lets a match wait.</summary>
     /// <param name="match">The match.</param>
@@ -88,27 +108,37 @@ public sealed class Thresholds<TKey> : Waiting
             Sweep();
         }
 
-        queues.Add(ref CollectionsMarshal.GetValueRefOrAddDefault(waiting, key, out _), match, number);
+        var hash = SetParts<TKey>.HashOf(key);
+        var queue = QueueOf(key, hash);
+        if (queue == HashTable.None)
+        {
+            queues.Open(queue = keys.Add(hash, key));
+        }
+
+        queues.Add(queue, match, number);
     }
 
     internal override void Clear()
     {
         base.Clear();
-        waiting.Clear();
-        (seen, addsUntilSweep) = (null, ThresholdQueues.MinSweep);
+        queues.Clear();
+        entries?.Reset();
+        (keys, addsUntilSweep) = (new(), ThresholdQueues.MinSweep);
     }
 
     // Also drops the keys at which nothing waits any more.
     internal override int Sweep()
     {
-        var left = 0;
-        foreach (var key in waiting.Keys)
+        var left = queues.SweepBacklog();
+        for (var queue = 0; queue < keys.Length; queue++)
         {
-            ref var queue = ref CollectionsMarshal.GetValueRefOrNullRef(waiting, key);
-            left += queues.Sweep(ref queue);
-            if (queue.IsEmpty)
+            if (keys.IsInUse(queue))
             {
-                waiting.Remove(key);
+                left += queues.Sweep(queue);
+                if (queues.IsEmpty(queue))
+                {
+                    keys.RemoveAt(queue);
+                }
             }
         }
 
@@ -118,39 +148,48 @@ public sealed class Thresholds<TKey> : Waiting
 
     private protected override void WakeAll()
     {
-        (var before, seen) = (seen, bounds?.Invoke());
-        if (waiting.Count == 0)
-        {
-            return;
-        }
-
         // In old logs several keys are woken in the order of the table.
-        changed.Clear();
-        if (before is not null && seen!.TryAddChanges(before, changed) && (changed.Count == 1 || !Core.ReplaysFormat2))
+        if (entries?.TryCollect() == true && (entries.Keys.Count == 1 || !Core.ReplaysFormat2))
         {
-            foreach (var position in changed)
+            foreach (var key in entries.Keys)
             {
-                TakeDue(seen.KeyAt(position));
+                if (QueueOf(key, SetParts<TKey>.HashOf(key)) is var queue and not HashTable.None)
+                {
+                    TakeDue(queue);
+                }
             }
         }
         else
         {
-            foreach (var key in waiting.Keys)
+            for (var queue = 0; queue < keys.Length; queue++)
             {
-                TakeDue(key);
+                TakeDue(queue);
             }
         }
 
+        entries?.Clear();
         queues.WakeTaken();
     }
 
-    // A bound without a value ends every delay that depends on it.
-    private void TakeDue(TKey key)
+    private int QueueOf(TKey key, int hash)
     {
-        ref var queue = ref CollectionsMarshal.GetValueRefOrNullRef(waiting, key);
-        if (!Unsafe.IsNullRef(ref queue) && !queue.IsEmpty)
+        foreach (var queue in keys.Find(hash))
         {
-            queues.TakeDue(ref queue, Core.TryValue(bound, key, out var now) ? now : null);
+            if (SetParts<TKey>.AreEqual(keys[queue], key))
+            {
+                return queue;
+            }
+        }
+
+        return HashTable.None;
+    }
+
+    // A bound without a value ends every delay that depends on it.
+    private void TakeDue(int queue)
+    {
+        if (!queues.IsEmpty(queue))
+        {
+            queues.TakeDue(queue, Core.TryValue(bound, keys[queue], out var now) ? now : null);
         }
     }
 }

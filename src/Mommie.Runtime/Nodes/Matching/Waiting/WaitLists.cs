@@ -10,9 +10,25 @@ internal sealed class WaitLists
     private const int BytesPerPlace = 64;
 
     private readonly List<Waiting> lists = [];
+    private readonly List<Func<MatchElement, Match>> makers = [];
     private long bytesUntilSweep = MinBytes;
 
     internal void Register(Waiting list) => lists.Add(list);
+
+    /// <summary>Lets the matches of a transition become dormant.</summary>
+    /// <returns>The number under which they are made anew.</returns>
+    internal int Register(Func<MatchElement, Match> make)
+    {
+        makers.Add(make);
+        return makers.Count - 1;
+    }
+
+    internal Match Recreate(int transition, MatchElement statement)
+    {
+        var match = makers[transition](statement);
+        match.Bind([statement]);
+        return match;
+    }
 
     internal void Clear() => lists.ForEach(list => list.Clear());
 

@@ -57,7 +57,7 @@ public sealed class Waits : Waiting
 
     // Places that their matches have left are dropped from the end of the list after this many additions. Otherwise a long
     // list would keep those matches and their statements alive until its next sweep, long enough for the GC to promote them.
-    private const int TrimPeriod = 256;
+    private const int TrimPeriod = Place.DormantAfter;
     private const int MaxKeptCapacity = 1024;
 
     // Each group of statements may have one of these for as long as it is held.
@@ -118,7 +118,7 @@ public sealed class Waits : Waiting
         }
         else if (entered % TrimPeriod == TrimPeriod - 1)
         {
-            DropStale(Math.Max(0, count - (2 * TrimPeriod)), dropsGone: false);
+            Trim();
         }
 
         if (count == places.Length)
@@ -126,7 +126,7 @@ public sealed class Waits : Waiting
             Array.Resize(ref places, Math.Max(1, 2 * count));
         }
 
-        places[count++] = new(match, match.Enlist());
+        places[count++] = new(match);
         entered++;
         isAwaited = true;
     }
@@ -135,7 +135,7 @@ public sealed class Waits : Waiting
     {
         foreach (ref var place in places.AsSpan(0, count))
         {
-            Core.Wake(place);
+            place.Wake(Core);
             place = default;
         }
 
@@ -146,13 +146,37 @@ public sealed class Waits : Waiting
         }
     }
 
+    private void Trim()
+    {
+        var from = Math.Max(0, count - (2 * TrimPeriod));
+        var recent = Math.Min(count, TrimPeriod);
+        for (var i = from; i < count - recent; i++)
+        {
+            if (i + Place.Lookahead < count)
+            {
+                Place.PrefetchAhead(places[i + Place.Lookahead], places[i + (Place.Lookahead / 2)]);
+            }
+
+            if (places[i].IsCurrent)
+            {
+                Place.Sleep(ref places[i], Core);
+            }
+        }
+
+        DropStale(from, dropsGone: false);
+    }
+
     private void DropStale(int from, bool dropsGone)
     {
         var kept = from;
         for (var i = from; i < count; i++)
         {
-            var (match, ticket) = places[i];
-            if (dropsGone ? !Core.IsStale(match, ticket) : places[i].IsCurrent)
+            if (i + Place.Lookahead < count)
+            {
+                places[i + Place.Lookahead].PrefetchSubject();
+            }
+
+            if (dropsGone ? !places[i].IsStale(Core) : places[i].IsCurrent)
             {
                 if (kept < i)
                 {
@@ -166,11 +190,4 @@ public sealed class Waits : Waiting
         places.AsSpan(kept, count - kept).Clear();
         count = kept;
     }
-}
-
-/// <summary>A match in a wait list, with the ticket under which it waits there.</summary>
-internal readonly record struct Place(Match Match, int Ticket)
-{
-    /// <summary>False once the match has been tried again. It may wait at several places, and be woken at another one.</summary>
-    internal bool IsCurrent => Match.Ticket == Ticket;
 }

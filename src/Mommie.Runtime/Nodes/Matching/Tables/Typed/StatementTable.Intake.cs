@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Mommie.Runtime.Wire;
 using Mommie.Runtime.Wire.Chunks;
 
@@ -8,17 +9,17 @@ public sealed partial class StatementTable<TRecord>
 {
     internal override Intake Take(WireStatement statement, bool cited, Principal payer)
     {
+        envelopes.PrefetchOf(statement.Issuer);
         var entry = statements.EntryOf(statement);
-        if (statements.Find(statement, entry) is { } known)
+        var tally = statements.TallyOf(entry);
+        if (tally?.Contains(statement) == true)
         {
-            if (cited && known.IsRetired)
-            {
-                core.Witness?.Held(core.Me, StatementOf(known));
-                Revive(known);
-                return Intake.Held;
-            }
-
             return Intake.Known;
+        }
+
+        if (tally is null && statements.Find(statement, entry) is { } known)
+        {
+            return TakeAgain(known, cited);
         }
 
         if (IsWriteOnly)
@@ -26,38 +27,41 @@ public sealed partial class StatementTable<TRecord>
             return Intake.NotNeeded;
         }
 
-        var shared = SharedRecord(statement, entry);
+        var shared = Unsafe.As<TRecord>(tally?.Record) ?? SharedRecord(statement, entry);
         if ((shared ?? Decode(statement, isStored: false)) is not { } record)
         {
             return Intake.Malformed;
         }
 
-        var held = new Held<TRecord>(statement, record, envelopes.Of(statement, payer));
-        if (!IsAddressedProperly(held) || (!cited && filters.Count > 0 && IsFiltered(held)))
+        var envelope = envelopes.Of(this, statement, payer, core);
+        if (
+            !IsAddressedProperly(envelope, record)
+            || (!cited && filters is not null && IsFiltered(envelope.Around(record)))
+        )
         {
             return Intake.NotNeeded;
         }
 
-        var isDeadOnArrival = IsDead(held);
+        var isDeadOnArrival = IsDead(envelope.Around(record));
         if (isDeadOnArrival && core.Collector.Collects)
         {
             // A host retires what is not needed. That would end the delivery of an own statement that a peer has cited.
-            return held.Issuer == core.Me ? Intake.Known : Intake.NotNeeded;
+            return envelope.Issuer == core.Me ? Intake.Known : Intake.NotNeeded;
         }
 
-        if (!core.Budgets.HasRoom(held.Envelope.Quota!, statement))
+        if (!core.Budgets.HasRoom(envelope.Quota!, statement))
         {
             return Intake.OverBudget;
         }
 
-        core.Witness?.Held(core.Me, StatementOf(held));
+        core.Witness?.Held(core.Me, StatementOf(envelope.Around(record)));
         if (shared is null && IsSmall(statement))
         {
             lastDecoded = (statement, record);
-            Interned?.Remember(statement, record, statements.Count);
+            Interned?.Remember(statement.Record, record, ordered.Count);
         }
 
-        Add(held, entry, wakes: !isDeadOnArrival);
+        Add(statement, record, envelope, entry, wakes: !isDeadOnArrival);
         return Intake.Held;
     }
 
@@ -65,7 +69,7 @@ public sealed partial class StatementTable<TRecord>
     {
         if (Interned is not null && IsSmall(statement))
         {
-            Interned.Remember(statement, record, statements.Count);
+            Interned.Remember(statement.Record, record, ordered.Count);
         }
 
         if (IsWriteOnly)
@@ -74,6 +78,11 @@ public sealed partial class StatementTable<TRecord>
         }
 
         var entry = statements.EntryOf(statement);
+        if (statements.TallyOf(entry)?.Contains(statement) == true)
+        {
+            return;
+        }
+
         if (statements.Find(statement, entry) is { } known)
         {
             if (known.IsRetired && !core.ReplaysFormat2)
@@ -84,23 +93,43 @@ public sealed partial class StatementTable<TRecord>
             return;
         }
 
-        var held = new Held<TRecord>(statement, (TRecord)record, envelopes.Of(statement, null)) { IsComputed = true };
-        if (!held.Envelope.IsVisible)
+        var (own, envelope) = ((TRecord)record, envelopes.Of(this, statement, null, core));
+        if (!envelope.IsVisible)
         {
-            AddInvisible(held);
+            AddInvisible(new(statement, own, envelope) { IsComputed = true });
             return;
         }
 
-        if (!held.Envelope.IsForMe)
+        if (!envelope.IsForMe)
         {
-            core.Witness?.Held(core.Me, StatementOf(held));
+            core.Witness?.Held(core.Me, StatementOf(envelope.Around(own)));
         }
 
-        Add(held, entry, wakes: !IsDead(held));
+        Add(statement, own, envelope, entry, wakes: !IsDead(envelope.Around(own)));
     }
+
+    /// <summary>Decodes the record of a held statement once more.</summary>
+    internal TRecord DecodeAgain(WireStatement statement) =>
+        Decode(statement, isStored: true)
+        ?? throw new NodeStoppedException(
+            $"{core.Me} cannot read a {typeof(TRecord).Name} of {statement.Issuer} that it has read before: "
+                + "the format of an application type must give the same value for the same bytes"
+        );
 
     private static bool IsSmall(WireStatement statement) =>
         statement.Record.Length <= LongestRemembered && !ChunkStore.MayContainRoot(statement.Record.Span);
+
+    private Intake TakeAgain(Held<TRecord> known, bool cited)
+    {
+        if (!cited || !known.IsRetired)
+        {
+            return Intake.Known;
+        }
+
+        core.Witness?.Held(core.Me, StatementOf(known.Said));
+        Revive(known);
+        return Intake.Held;
+    }
 
     // The issuers of a quorum send the same bytes: those are decoded once, and held as one record.
     private TRecord? SharedRecord(WireStatement statement, int entry)
@@ -126,26 +155,37 @@ public sealed partial class StatementTable<TRecord>
         return format.TryRead(ref reader, out var record) && reader.Rest.IsEmpty ? record : null;
     }
 
-    private bool IsAddressedProperly(Held<TRecord> held)
+    private bool IsAddressedProperly(Envelope envelope, TRecord record)
     {
-        var envelope = held.Envelope;
         if (envelope.IsVisible && !envelope.CanBeSaid)
         {
-            envelope.CanBeSaid = CanBeSaid is null || core.Satisfies(CanBeSaid, held);
+            envelope.CanBeSaid = CanBeSaid is null || core.Satisfies(CanBeSaid, envelope.Around(record));
         }
 
         return envelope.CanBeSaid;
     }
 
     // A dead statement wakes no match, so that the firing order does not depend on whether it is still held.
+    private void Add(WireStatement statement, TRecord record, Envelope envelope, int entry, bool wakes)
+    {
+        core.Collector.NoteHeld(statement);
+        if (!TryCount(statement, record, envelope, entry))
+        {
+            Add(new(statement, record, envelope) { IsComputed = envelope.Quota is null }, entry, wakes);
+        }
+        else if (wakes)
+        {
+            Changes.Changed();
+        }
+    }
+
     private void Add(Held<TRecord> held, int entry, bool wakes)
     {
-        core.Collector.NoteHeld(held.Wire);
+        DropUnusedIndices();
         held.Group = statements.FirstOf(entry)?.Group;
         statements.Add(held, entry, mayChain: !core.ReplaysFormat2);
-        ordered.Add(held);
-        held.Arrival = core.NextArrival();
-        Charge(held, Budgets.Cost(held.Length));
+        ordered.Add(held, held.Arrival = core.NextArrival());
+        Charge(held.Envelope, Budgets.Cost(held.Bytes.Length));
         if (!held.IsRetired)
         {
             retireIndices.Add(held);
@@ -181,24 +221,13 @@ public sealed partial class StatementTable<TRecord>
         }
     }
 
-    private void Charge(Held<TRecord> held, long bytes)
+    private void Charge(Envelope envelope, long bytes)
     {
-        if (held.Envelope.Quota is { } quota)
+        if (envelope.Quota is { } quota)
         {
             core.Budgets.Charge(quota, bytes);
         }
     }
 
-    private bool IsFiltered(Held<TRecord> held)
-    {
-        foreach (var (_, filter) in filters)
-        {
-            if (core.Satisfies(filter, held))
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
+    private bool IsFiltered(Said<TRecord> said) => filters!.Values.Any(filter => core.Satisfies(filter, said));
 }

@@ -3,6 +3,13 @@ namespace Mommie.Runtime.Nodes.Matching;
 // Groups, indices and citations.
 public sealed partial class StatementTable<TRecord>
 {
+    private const int MinUnused = 256;
+
+    private long addsSinceLookup;
+
+    // An index that was built for an old log has an order that a new one would not have.
+    private bool keepsIndices;
+
     /// <summary>Groups the statements by a part of their records.</summary>
     /// <typeparam name="TPart">The part.</typeparam>
     /// <param name="part">The part of a record.</param>
@@ -10,8 +17,8 @@ public sealed partial class StatementTable<TRecord>
     public GroupTable<TRecord, TPart> GroupBy<TPart>(Func<TRecord, TPart> part)
         where TPart : notnull
     {
-        var groups = new GroupTable<TRecord, TPart>(core, part, isFirst: !isGrouped);
-        isGrouped = true;
+        var groups = new GroupTable<TRecord, TPart>(core, part, isFirst: firstGrouping is null, ExpandTallies);
+        firstGrouping ??= groups;
         Follow(groups);
         return groups;
     }
@@ -23,7 +30,7 @@ public sealed partial class StatementTable<TRecord>
     public Index<Held<TRecord>, TKey> IndexBy<TKey>(Func<Held<TRecord>, TKey> key)
         where TKey : notnull
     {
-        var index = new Index<Held<TRecord>, TKey>(core, key);
+        var index = new Index<Held<TRecord>, TKey>(core, key) { Number = indexCount++ };
         Follow(index);
         return index;
     }
@@ -37,6 +44,7 @@ public sealed partial class StatementTable<TRecord>
     internal Bucket<Held<TRecord>> With<TKey>(int field, Func<TRecord, TKey> read, TKey value)
         where TKey : notnull
     {
+        addsSinceLookup = 0;
         if (!indices.TryGetValue(field, out var index))
         {
             indices[field] = index = IndexByField(read);
@@ -81,11 +89,28 @@ public sealed partial class StatementTable<TRecord>
     internal override WireStatement? Find(Statement statement)
     {
         var wire = Make(new Publication(statement.Verifiers, statement.Auditors, statement.Record), statement.Issuer);
-        return statements.Find(wire, statements.EntryOf(wire)) is null ? null : wire;
+        var entry = statements.EntryOf(wire);
+        return (statements.TallyOf(entry)?.Contains(wire) ?? statements.Find(wire, entry) is not null) ? wire : null;
     }
 
     private Index<Held<TRecord>, TKey> IndexByField<TKey>(Func<TRecord, TKey> read)
-        where TKey : notnull => IndexBy(said => read(said.Record));
+        where TKey : notnull
+    {
+        var index = new Index<Held<TRecord>, TKey>(core, said => read(said.Record));
+        Follow(index);
+        keepsIndices |= core.ReplaysFormat2;
+        return index;
+    }
+
+    // An index that a rare event has built, such as a view change, would slow the table down for good and rule out tallies.
+    private void DropUnusedIndices()
+    {
+        if (indices.Count > 0 && ++addsSinceLookup > MinUnused + (2L * ordered.Count) && !keepsIndices)
+        {
+            followers = [.. followers.Where(follower => !indices.ContainsValue(follower))];
+            indices.Clear();
+        }
+    }
 
     private void Follow(IIndex<Held<TRecord>> follower)
     {

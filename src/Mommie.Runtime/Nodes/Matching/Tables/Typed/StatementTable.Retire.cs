@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Mommie.Runtime.Nodes.Matching;
 
 // How statements leave the table: by RETIRE, or because they are dead.
@@ -14,24 +16,31 @@ public sealed partial class StatementTable<TRecord>
 
     void ICollectable.Sweep()
     {
-        var dead = default(Bucket<Held<TRecord>>);
-        foreach (var slot in ordered.Slots)
+        var slots = ordered.Slots;
+        var dead = core.Collector.Dead;
+        for (var i = 0; i < slots.Length; i++)
         {
-            if (slot.Element is { } held && !AwaitsRetire(held) && IsDead(held))
+            PrefetchAhead(slots, i);
+            if (
+                TryRead(slots[i], out var said, out var isRetired)
+                && !AwaitsRetire(said.Issuer, isRetired)
+                && IsDead(said)
+            )
             {
-                dead.Add(held);
+                dead.Add(slots[i].Arrival);
             }
         }
 
-        foreach (var held in dead)
+        foreach (var arrival in dead)
         {
-            Remove(held);
-            Evict(held);
-            if (held.Issuer != core.Me)
+            var statement = Drop(ordered.IndexOf(arrival));
+            if (statement.Issuer != core.Me)
             {
-                core.Release(held.Wire);
+                core.Release(statement);
             }
         }
+
+        dead.Clear();
     }
 
     /// <summary>A RETIRE of a body: the statements that satisfy its pattern leave the node when the firing ends.</summary>
@@ -46,11 +55,13 @@ public sealed partial class StatementTable<TRecord>
             return;
         }
 
-        foreach (var slot in ordered.Slots)
+        var slots = ordered.Slots;
+        for (var i = 0; i < slots.Length; i++)
         {
-            if (slot.Element is { IsRetired: false } held)
+            PrefetchAhead(slots, i);
+            if (TryRead(slots[i], out var said, out var isRetired) && !isRetired && core.Satisfies(condition, said))
             {
-                RetireIf(condition, held);
+                RetireAt(slots[i]);
             }
         }
 
@@ -107,15 +118,98 @@ public sealed partial class StatementTable<TRecord>
         }
     }
 
-    internal override void DropFormat1Filters() => filters.Clear();
+    internal override void DropFormat1Filters() => filters = null;
 
     internal override void Remove(MatchElement statement) => Remove((Held<TRecord>)statement);
 
-    private bool IsDead(Held<TRecord> held) => isDead is not null && core.Collector.IsDead(isDead, held.Said);
+    internal override void Remove(long arrival)
+    {
+        // Two RETIREs of one body may match the same statement, and a PUBLISH between them may have expanded its tally.
+        var index = ordered.IndexOf(arrival);
+        if (
+            index < ordered.Slots.Length
+            && ordered.Slots[index] is { Element: { } element } slot
+            && slot.Arrival == arrival
+        )
+        {
+            if (element is Tally tally)
+            {
+                Uncount(tally, index);
+            }
+            else
+            {
+                Remove((Held<TRecord>)element);
+            }
+        }
+    }
 
-    private bool AwaitsRetire(Held<TRecord> held) => keepsOwn && held.Issuer == core.Me && !held.IsRetired;
+    // A scan visits statements that have long left the processor's cache.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void PrefetchAhead(Span<ArrivalOrder.Slot> slots, int index)
+    {
+        const int Distance = 12;
+        if (index + (2 * Distance) < slots.Length)
+        {
+            Prefetch.Object(slots[index + (2 * Distance)].Element);
+        }
 
-    private IEnumerable<Held<TRecord>> Unretired() => ordered.Where(s => !s.IsRetired).Concat(invisible.Values);
+        if (index + Distance < slots.Length && slots[index + Distance].Element is { } element)
+        {
+            var tally = element as Tally;
+            Prefetch.Object(tally?.Record ?? Unsafe.As<Held<TRecord>>(element).DecodedRecord);
+            Prefetch.Object(tally?.Group);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static bool TryRead(ArrivalOrder.Slot slot, out Said<TRecord> said, out bool isRetired)
+    {
+        if (slot.Element is Tally tally)
+        {
+            (said, isRetired) = (tally.Voters[slot.Issuer].Around(Unsafe.As<TRecord>(tally.Record)), false);
+            return true;
+        }
+
+        var held = Unsafe.As<Held<TRecord>>(slot.Element);
+        (said, isRetired) = held is null ? default : (held.Said, held.IsRetired);
+        return held is not null;
+    }
+
+    private bool IsDead(in Said<TRecord> said) => isDead is not null && core.Collector.IsDead(isDead, said);
+
+    private bool AwaitsRetire(Principal issuer, bool isRetired) => keepsOwn && issuer == core.Me && !isRetired;
+
+    private IEnumerable<Held<TRecord>> Unretired() =>
+        InArrivalOrder().Where(s => !s.IsRetired).Concat(invisible.Values);
+
+    private void RetireAt(ArrivalOrder.Slot slot)
+    {
+        if (slot.Element is Tally tally)
+        {
+            core.Retire(slot.Arrival, tally.Wire(slot.Issuer));
+        }
+        else
+        {
+            var held = Unsafe.As<Held<TRecord>>(slot.Element!);
+            core.Retire(held, held.Wire);
+        }
+    }
+
+    // Removes a dead statement, also from a table that keeps retired ones.
+    private WireStatement Drop(int index)
+    {
+        var slot = ordered.Slots[index];
+        if (slot.Element is Tally tally)
+        {
+            Uncount(tally, index);
+            return tally.Wire(slot.Issuer);
+        }
+
+        var held = Unsafe.As<Held<TRecord>>(slot.Element!);
+        Remove(held);
+        Evict(held);
+        return held.Wire;
+    }
 
     private void RetireAsFormat2(int site, Func<Said<TRecord>, bool> condition, bool isLasting)
     {
@@ -126,7 +220,7 @@ public sealed partial class StatementTable<TRecord>
 
         if (isLasting && core.ReplaysFormat1)
         {
-            core.Then(() => filters[site] = condition);
+            core.Then(() => (filters ??= [])[site] = condition);
         }
     }
 
@@ -142,7 +236,7 @@ public sealed partial class StatementTable<TRecord>
     {
         if (core.Satisfies(condition, held))
         {
-            core.Retire(this, held, held.Wire);
+            core.Retire(held, held.Wire);
         }
     }
 
@@ -171,9 +265,9 @@ public sealed partial class StatementTable<TRecord>
     {
         if (statements.Remove(statement))
         {
-            ordered.Remove(statement);
-            core.WaitLists.NoteRetired(statement.Length, statement.MayContainRoot);
-            Charge(statement, -Budgets.Cost(statement.Length));
+            ordered.Remove(statement.Arrival);
+            core.WaitLists.NoteRetired(statement.Bytes.Length, statement.MayContainRoot);
+            Charge(statement.Envelope, -Budgets.Cost(statement.Bytes.Length));
             foreach (var follower in followers)
             {
                 follower.Remove(statement);

@@ -7,7 +7,7 @@ public sealed partial class StatementTable<TRecord>
 {
     internal override IHeldStatement? Load(WireStatement statement, Principal? payer, bool isRetired) =>
         Decode(statement, isStored: true) is { } record
-            ? new Held<TRecord>(statement, record, envelopes.Of(statement, payer)) { IsRetired = isRetired }
+            ? new Held<TRecord>(statement, record, envelopes.Of(this, statement, payer, core)) { IsRetired = isRetired }
             : null;
 
     internal override void Normalise(IHeldStatement statement, Normaliser normaliser)
@@ -20,7 +20,8 @@ public sealed partial class StatementTable<TRecord>
 
     internal override void Clear()
     {
-        statements.Clear();
+        ExpandTallies();
+        statements = new();
         ordered.Clear();
         invisible.Clear();
         retireIndices.Clear();
@@ -33,7 +34,9 @@ public sealed partial class StatementTable<TRecord>
         held.ChargedJoins = default;
         if (held.Envelope.IsVisible)
         {
-            Add(held, statements.EntryOf(held.Wire), wakes: true);
+            var wire = held.Wire;
+            core.Collector.NoteHeld(wire);
+            Add(held, statements.EntryOf(wire), wakes: true);
         }
         else
         {

@@ -13,22 +13,22 @@ public sealed partial class StatementTable<TRecord> : StatementTable, ICollectab
     // A longer record is not kept in memory after its statement has gone.
     private const int LongestRemembered = 1024;
 
-    private readonly StatementSet<TRecord> statements = new();
-    private readonly ArrivalOrder<Held<TRecord>> ordered = new();
+    private readonly ArrivalOrder ordered = new();
 
     // The node's own publications of which it is neither verifier nor auditor. Only RETIRE sees them.
     private readonly Dictionary<StatementKey, Held<TRecord>> invisible = [];
     private readonly RetireIndices<TRecord> retireIndices;
     private readonly Dictionary<int, object> indices = [];
-    private readonly Dictionary<int, Func<Said<TRecord>, bool>> filters = [];
     private readonly NodeCore core;
     private readonly int number;
     private readonly Format<TRecord> format;
-    private readonly Envelopes envelopes;
+    private StatementSet<TRecord> statements = new();
+    private Envelopes envelopes = new();
     private IIndex<Held<TRecord>>[] followers = [];
+    private Dictionary<int, Func<Said<TRecord>, bool>>? filters;
     private Func<Said<TRecord>, bool>? isDead;
     private bool keepsOwn;
-    private bool isGrouped;
+    private int indexCount;
 
     // The rest of a quorum often arrives just after its first statements were retired.
     private (WireStatement Statement, TRecord Record)? lastDecoded;
@@ -43,7 +43,6 @@ public sealed partial class StatementTable<TRecord> : StatementTable, ICollectab
         this.core = core;
         this.number = number;
         this.format = format;
-        envelopes = new(core);
         Interned = format is InternedFormat<TRecord> ? new(core.Principals.Count) : null;
         retireIndices = new(core, Unretired);
         core.Chunks?.Register(number, format, core.Principals);
@@ -73,16 +72,22 @@ public sealed partial class StatementTable<TRecord> : StatementTable, ICollectab
     public Func<Said<TRecord>, bool>? CanBeSaid { get; init; }
 
     /// <summary>Every statement held, in arrival order; in the order of its hash table for the replay of an old log.</summary>
-    public IReadOnlyCollection<Held<TRecord>> All =>
-        (core.ReplaysFormat2 ? statements.InDictionaryOrder : null) ?? ordered;
+    public IReadOnlyCollection<Held<TRecord>> All
+    {
+        get
+        {
+            ExpandTallies();
+            return (core.ReplaysFormat2 ? statements.InDictionaryOrder : null) ?? ordered.As<Held<TRecord>>();
+        }
+    }
 
-    int ICollectable.Count => statements.Count;
+    int ICollectable.Count => ordered.Count;
 
-    internal override int Count => statements.Count + invisible.Count;
+    internal override int Count => ordered.Count + invisible.Count;
 
-    internal override IEnumerable<IHeldStatement> Entries => ordered.Concat(invisible.Values);
+    internal override IEnumerable<IHeldStatement> Entries => InArrivalOrder().Concat(invisible.Values);
 
-    internal override IEnumerable<Statement> Statements => All.Select(StatementOf);
+    internal override IEnumerable<Statement> Statements => All.Select(held => StatementOf(held.Said));
 
     /// <summary>A PUBLISH of a body.</summary>
     /// <param name="verifiers">Who is intended to verify it.</param>
@@ -94,7 +99,7 @@ public sealed partial class StatementTable<TRecord> : StatementTable, ICollectab
         Auditors auditors,
         TRecord record,
         IReadOnlyList<WireStatement> citing
-    ) => core.Publish(this, Make(verifiers, auditors, record), record, citing);
+    ) => core.Publish(Make(verifiers, auditors, record), record, citing);
 
     internal override ReadOnlyMemory<byte> Field(ReadOnlyMemory<byte> record, int field)
     {
@@ -108,8 +113,14 @@ public sealed partial class StatementTable<TRecord> : StatementTable, ICollectab
     internal override WireStatement Make(Publication publication) =>
         Make(publication.Verifiers, publication.Auditors, (TRecord)publication.Record);
 
-    private static Statement StatementOf(Held<TRecord> held) =>
-        new(held.Issuer, held.Wire.Verifiers, held.Wire.Auditors, held.Record);
+    private static Statement StatementOf(Said<TRecord> said) =>
+        new(said.Issuer, said.Verifiers, said.Auditors, said.Record);
+
+    private IReadOnlyCollection<Held<TRecord>> InArrivalOrder()
+    {
+        ExpandTallies();
+        return ordered.As<Held<TRecord>>();
+    }
 
     private WireStatement Make(Publication publication, Principal issuer) =>
         new(

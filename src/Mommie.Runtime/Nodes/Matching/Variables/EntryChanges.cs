@@ -1,0 +1,67 @@
+namespace Mommie.Runtime.Nodes.Matching;
+
+/// <summary>The keys of a map whose entries may have changed since a threshold last looked.</summary>
+/// <typeparam name="TKey">The type of the keys.</typeparam>
+internal sealed class EntryChanges<TKey>
+    where TKey : notnull
+{
+    private readonly List<int> positions = [];
+    private readonly Func<ValueMap<TKey, long>>? read;
+    private ValueMap<TKey, long>? seen;
+    private bool areKnown;
+
+    /// <summary>Compares the versions of an immutable map.</summary>
+    internal EntryChanges(Func<ValueMap<TKey, long>> read) => this.read = read;
+
+    /// <summary>Is told of each change by a variable.</summary>
+    internal EntryChanges(MapVariable<TKey, long> variable) => variable.Watch(this);
+
+    internal List<TKey> Keys { get; } = [];
+
+    /// <summary>Brings <see cref="Keys"/> up to date.</summary>
+    /// <returns>False if any entry may have changed.</returns>
+    internal bool TryCollect()
+    {
+        if (read is not null)
+        {
+            (var before, seen) = (seen, read());
+            if (before is not null)
+            {
+                Note(before, seen);
+            }
+        }
+
+        return areKnown;
+    }
+
+    /// <summary>Notes one key. Beyond a limit it is cheaper to examine all.</summary>
+    internal void Note(TKey key, int limit)
+    {
+        areKnown &= Keys.Count <= limit;
+        if (areKnown)
+        {
+            Keys.Add(key);
+        }
+    }
+
+    internal void Note<TValue>(ValueMap<TKey, TValue> before, ValueMap<TKey, TValue> after)
+        where TValue : notnull
+    {
+        positions.Clear();
+        areKnown = areKnown && after.TryAddChanges(before, positions);
+        foreach (var position in positions)
+        {
+            Note(after.KeyAt(position), after.Length);
+        }
+    }
+
+    /// <summary>The threshold has looked.</summary>
+    internal void Clear()
+    {
+        Keys.Clear();
+        areKnown = true;
+    }
+
+    /// <summary>Returns to the state of a new one.</summary>
+    internal void Reset() => (seen, areKnown) = (null, false);
+}
