@@ -29,10 +29,10 @@ class Run(NamedTuple):
     cpu: float
 
 
-def models(pattern: str | None) -> list[tuple[Path, str]]:
+def models(specs: Path, pattern: str | None) -> list[tuple[Path, str]]:
     """With a pattern, any MODEL whose PROGRAM/MODEL it matches."""
     found = []
-    for manifest in sorted(ROOT.glob("specs/*/manifest.json")):
+    for manifest in sorted(specs.glob("*/manifest.json")):
         for program in json.loads(manifest.read_text())["programs"]:
             path = manifest.parent / program["file"]
             for model in program.get("models", []):
@@ -96,16 +96,20 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("old", metavar="OLD", help="the command of one build, such as ../previous/mommie")
     parser.add_argument("new", metavar="NEW", help="the command of the other")
+    parser.add_argument("--specs", type=Path, default=ROOT / "specs", help="another specs/, such as OLD's if it cannot parse these")
     parser.add_argument("--only", metavar="REGEX", help="the MODELs whose PROGRAM/MODEL matches, long ones included")
     parser.add_argument("--retries", type=int, default=3, help="further runs while NEW seems slower; the best counts (default: %(default)s)")
     parser.add_argument("--limit", type=float, default=900, help="seconds for one run (default: %(default)s)")
     options = parser.parse_args()
+    chosen = models(options.specs, options.only)
+    if not chosen:
+        parser.error(f"no such MODEL in {options.specs}")
 
     print(f"{'':38}{'states':>22}{'wall time, s':>27}{'CPU time, s':>27}")
     print(f"{'MODEL':38}{'old':>11}{'new':>11}" + f"{'old':>9}{'new':>9}{'speed-up':>9}" * 2)
     # A copy has no deployments beside it, which `verify` would prove.
     with tempfile.TemporaryDirectory() as directory:
-        problems = [compare(options, Path(shutil.copy(path, directory)), model) for path, model in models(options.only)]
+        problems = [compare(options, Path(shutil.copy(path, directory)), model) for path, model in chosen]
     for problem in filter(None, problems):
         print(problem)
     return 1 if any(problems) else 0
