@@ -8,6 +8,7 @@ module internal Mommie.Checking.Memoisation.LocalCache
 open System
 open System.Collections.Generic
 open System.Threading
+open Mommie.Checking.Encoding
 open Mommie.Checking.Encoding.ReadKeys
 open Mommie.Checking.Memoisation.ReadSequences
 open Mommie.Checking.Memoisation.Footprint
@@ -21,6 +22,7 @@ type private Table<'r when 'r: null and 'r: not struct>(size: int, stride: int) 
     let keys: int[] = Array.zeroCreate (size * stride)
     let results: 'r[] = Array.zeroCreate size
     let mutable count = 0
+    do LargePages.prefer keys
 
     // The slot of the key, or the complement of the free slot where it belongs.
     let probe (key: int[]) : int =
@@ -49,7 +51,6 @@ type private Table<'r when 'r: null and 'r: not struct>(size: int, stride: int) 
         found
 
     member _.Size: int = size
-    member _.Count: int = count
     member _.IsFull: bool = 3 * count >= 2 * size
 
     member _.Find(key: int[]) : 'r =

@@ -16,6 +16,7 @@ open Mommie.Core.Semantics.Start
 open Mommie.Checking.Encoding.Layout
 open Mommie.Checking.Encoding.ReadKeys
 open Mommie.Checking.Memoisation.ReadSequences
+open Mommie.Checking.Memoisation.LatestResult
 open Mommie.Checking.Memoisation.Footprint
 open Mommie.Checking.Memoisation.LocalCache
 open Mommie.Checking.Memoisation.TrackedView
@@ -190,7 +191,16 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
             struct (found, asked)
         | known -> known
 
-    let outcomes (index: int) (vector: int[]) : struct (Outcomes * Sequence) = found index vector ignore
+    let carried: LatestResult<Outcomes>[] =
+        shared.Moves |> Array.map (fun _ -> LatestResult store.Interners)
+
+    let outcomes (index: int) (vector: int[]) : struct (Outcomes * Sequence) =
+        match carried[index].Recall vector with
+        | struct (null, _) ->
+            let struct (all, reads) = found index vector ignore
+            carried[index].Set(vector, all, reads)
+            struct (all, reads)
+        | known -> known
 
     let change (vector: int[]) (o: Outcome) : Change =
         let groups = List<int>()

@@ -6,6 +6,7 @@ open System.Numerics
 open System.Runtime.CompilerServices
 open System.Runtime.Intrinsics.X86
 open System.Threading
+open Mommie.Checking.Encoding
 
 /// Runs longer than this are not explored.
 let deepest = (1 <<< 20) - 2

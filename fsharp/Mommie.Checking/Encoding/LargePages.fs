@@ -1,6 +1,6 @@
 /// Memory in large pages, where the system gives them to those who ask: what is read here and there in a large table then waits less for addresses to
 /// be translated.
-module internal Mommie.Checking.Search.LargePages
+module internal Mommie.Checking.Encoding.LargePages
 
 open System
 open System.Runtime.InteropServices
@@ -13,8 +13,8 @@ extern int private advise(nativeint address, unativeint length, int advice)
 let private page, largePage = 4096n, 2097152n
 
 /// Asks for large pages for an array that is new, so that nothing of it is there yet. Where there are none, nothing happens.
-let prefer (array: uint64[]) =
-    let bytes = nativeint array.LongLength * 8n
+let prefer (array: 'a[] when 'a: unmanaged) =
+    let bytes = nativeint array.LongLength * nativeint sizeof<'a>
 
     if bytes >= 2n * largePage && OperatingSystem.IsLinux() then
         let handle = GCHandle.Alloc(array, GCHandleType.Pinned)
