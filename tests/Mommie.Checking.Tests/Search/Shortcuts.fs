@@ -90,6 +90,7 @@ let private joining (seed: int) : string =
                 ""
                 ""
                 "WHERE a.v >= n - 1;"
+                "WHERE KNOWN [R >= 2, _, ME] B(1, a.v);"
                 "WHERE a.v IN seen || ISSUER != ME;"
                 "WHERE 1 / (a.v + n) >= 0;"
             ]
@@ -169,6 +170,25 @@ let tests: Test =
 
                 Expect.isGreaterThan (List.sumBy fst counts) 10_000 "steps are compared"
                 Expect.isGreaterThan (List.sumBy snd counts) 500 "errors are compared"
+            }
+
+            test "of a KNOWN that a local state first reads after its steps were cached" {
+                let program =
+                    program
+                        ""
+                        "RECORD A { Int v; } RECORD B { Int v; }"
+                        """
+  VAR Int n <- 0;
+  VAR Bool done <- FALSE;
+  TRANSITION Say WHERE n == 0 @@{ n <- 1; PUBLISH [ME, R MINUS { ME }, R] A(0); @@}
+  TRANSITION Tell WHERE n == 1 @@{ n <- 2; PUBLISH [ME, R, R] B(0); @@}
+  TRANSITION See WHEN [_, ME, NOONE] A a WHERE KNOWN [_, ME, NOONE] B(a.v) @@{ done <- TRUE; @@}"""
+                        "FORALL r IN R : r.done => r.n < 3"
+                        "R = { r1, r2 };"
+                    |> typed
+
+                let steps, _ = compareAlong "See" (20, 6) program program.Models.Head
+                Expect.isGreaterThan steps 100 "steps are compared"
             }
 
             for file, model in [ "Pbft", "requests"; "Pbft", "stable"; "PbftUncheckedCertificates", "one" ] do
