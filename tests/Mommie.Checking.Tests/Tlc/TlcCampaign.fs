@@ -1,4 +1,4 @@
-/// 2,000 distinct random programs of all generators, on which the reference semantics, the embedded checker and TLC must agree.
+/// 2,100 distinct random programs of all generators, on which the reference semantics, the embedded checker and TLC must agree.
 /// MOMMIE_PLACES=FIRST-LAST runs a part of them, and MOMMIE_TLC_CACHE=DIR saves and reuses TLC's answers.
 module Mommie.Checking.Tests.TlcCampaign
 
@@ -125,6 +125,7 @@ let private sources: Source list =
         100, temporal "liveness, EVERY" Periodic.generate
         150, temporal "liveness, RETIRE" RetireLiveness.generate
         150, temporal "liveness, CITING" CiteGenerator.generate
+        100, temporal "liveness, TIMELY" Timeouts.generate
     ]
     |> List.collect (fun (count, source) -> List.replicate count source)
 
@@ -210,7 +211,7 @@ let private printTally (entries: Entry list) : unit =
 
 [<Tests>]
 let tests: Test =
-    test "the reference semantics, the checker and TLC agree on 2,000 programs" {
+    test "the reference semantics, the checker and TLC agree on 2,100 programs" {
         Tier.longOnly ()
         use jvm = new ResidentTlc.Jvm(TlcAgreement.tools ())
         let places = places ()
