@@ -71,7 +71,7 @@ public sealed class DormancyTests
     }
 
     [Fact]
-    public void The_record_of_a_statement_that_waits_long_is_freed_and_decoded_again()
+    public void The_record_of_a_statement_that_waits_long_is_freed_and_decoded_again_once()
     {
         var node = new SingleNode(Program, "n0");
         node.Hear("n1", "Ask(11, {8})");
@@ -84,6 +84,11 @@ public sealed class DormancyTests
         GC.Collect();
         Assert.False(record.IsAlive);
         Assert.Equal(["seen(8, 11)"], node.Call("turn()").Outputs);
+
+        node.Call("turn()").Call("turn()");
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        node.Call("turn()");
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 2_000 * 100);
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]

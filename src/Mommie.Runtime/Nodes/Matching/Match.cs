@@ -24,9 +24,12 @@ public abstract class Match
     /// <summary>How many timers refer to it. Each has it tried again, even one that it no longer needs.</summary>
     internal int Timers { get; set; }
 
+    /// <summary>Whether it replaces a dormant match. It then stays, lest a list that is woken often make it anew each time.</summary>
+    internal bool HasSlept { get; set; }
+
     /// <summary>Its statement, if a place may keep that instead of the match: only that place refers to the match.</summary>
     internal MatchElement? SleepingElement =>
-        places == 1 && !IsQueued && Timers == 0 && !HasDelays && Transition.Number >= 0
+        places == 1 && !HasSlept && !IsQueued && Timers == 0 && !HasDelays && Transition.Number >= 0
             ? Unsafe.As<MatchElement>(elements)
             : null;
 

@@ -27,6 +27,7 @@ internal sealed class WaitLists
     {
         var match = makers[transition](statement);
         match.Bind([statement]);
+        match.HasSlept = true;
         return match;
     }
 
