@@ -385,6 +385,7 @@ Candidates4_ViewChange(by, self) ==  \* Pbft.mommie:193
                   ELSE {}
            each_w_prepared(w_v, w_stable) ==
              {w_prepared \in SUBSET {p \in LiesCert :
+                                       /\ MayLieViewChange_prepared({p})
                                        /\ p.v < w_v
                                        /\ p.n > w_stable
                                        /\ p.n <= w_stable + window
@@ -442,6 +443,7 @@ Candidates5_ViewChange(by, self) ==  \* Pbft.mommie:215
                   ELSE {}
            each_w_prepared(w_v, w_stable) ==
              {w_prepared \in SUBSET {p \in LiesCert :
+                                       /\ MayLieViewChange_prepared({p})
                                        /\ p.v < w_v
                                        /\ p.n > w_stable
                                        /\ p.n <= w_stable + window
@@ -507,6 +509,7 @@ Candidates7_ViewChange(by, self, w) ==  \* Pbft.mommie:215
                   ELSE {}
            each_w_prepared2(w_v2, w_stable2) ==
              {w_prepared2 \in SUBSET {p \in LiesCert :
+                                        /\ MayLieViewChange_prepared({p})
                                         /\ p.v < w_v2
                                         /\ p.n > w_stable2
                                         /\ p.n <= w_stable2 + window

@@ -728,6 +728,7 @@ Candidates3_ViewChange(by, self) ==  \* Pbft.mommie:193
                   ELSE {}
            each_w_prepared(w_v, w_stable) ==
              {w_prepared \in SUBSET {p \in LiesCert :
+                                       /\ MayLieViewChange_prepared({p})
                                        /\ p.v < w_v
                                        /\ p.n > w_stable
                                        /\ p.n <= w_stable + window
@@ -797,6 +798,7 @@ Candidates4_ViewChange(by, self) ==  \* Pbft.mommie:215
                   ELSE {}
            each_w_prepared(w_v, w_stable) ==
              {w_prepared \in SUBSET {p \in LiesCert :
+                                       /\ MayLieViewChange_prepared({p})
                                        /\ p.v < w_v
                                        /\ p.n > w_stable
                                        /\ p.n <= w_stable + window
@@ -867,6 +869,7 @@ Candidates5_ViewChange(by, self, w) ==  \* Pbft.mommie:215
                   ELSE {}
            each_w_prepared2(w_v2, w_stable2) ==
              {w_prepared2 \in SUBSET {p \in LiesCert :
+                                        /\ MayLieViewChange_prepared({p})
                                         /\ p.v < w_v2
                                         /\ p.n > w_stable2
                                         /\ p.n <= w_stable2 + window
