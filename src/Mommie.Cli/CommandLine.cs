@@ -18,33 +18,33 @@ internal static class CommandLine
         """;
 
     // In the order of the help text.
-    private static readonly (string Group, string Name, Func<Session, Command> Build)[] Verbs =
+    private static readonly Verb[] Verbs =
     [
-        ("Check", "verify", VerifyCommand.Build),
-        ("Check", "prove", ProveCommand.Build),
-        ("Check", "gate", GateCommand.Build),
-        ("Check", "tlc", TlcCommand.Build),
-        ("Check", "simulate", SimulateCommand.Build),
-        ("Check", "trace", TraceCommand.Build),
-        ("Check", "replay", ReplayCommand.Build),
-        ("Check", "mechanisms", MechanismsCommand.Build),
-        ("Generate", "new", NewCommand.Build),
-        ("Generate", "emit-tla", EmitTlaCommand.Build),
-        ("Generate", "emit-asserts", EmitAssertsCommand.Build),
-        ("Generate", "generate", GenerateCommand.Build),
-        ("Generate", "keys", KeysCommand.Build),
-        ("Generate", "emit-deploy", EmitDeployCommand.Build),
-        ("Run", "optimize", OptimizeCommand.Build),
-        ("Run", "run", RunCommand.Build),
-        ("Run", "node", NodeCommand.Build),
-        ("Run", "status", StatusCommand.Build),
-        ("Run", "backup", BackupCommand.Build),
-        ("Run", "upgrade", UpgradeCommand.Build),
-        ("Tools", "fmt", FmtCommand.Build),
-        ("Tools", "explain", ExplainCommand.Build),
-        ("Tools", "doctor", DoctorCommand.Build),
-        ("Tools", "bench", BenchCommand.Build),
-        ("Tools", "lsp", LspCommand.Build),
+        new("Check", "verify", VerifyCommand.Build),
+        new("Check", "prove", ProveCommand.Build),
+        new("Check", "gate", GateCommand.Build),
+        new("Check", "tlc", TlcCommand.Build),
+        new("Check", "simulate", SimulateCommand.Build),
+        new("Check", "trace", TraceCommand.Build),
+        new("Check", "replay", ReplayCommand.Build),
+        new("Check", "mechanisms", MechanismsCommand.Build),
+        new("Generate", "new", NewCommand.Build),
+        new("Generate", "emit-tla", EmitTlaCommand.Build),
+        new("Generate", "emit-asserts", EmitAssertsCommand.Build),
+        new("Generate", "generate", GenerateCommand.Build),
+        new("Generate", "keys", KeysCommand.Build),
+        new("Generate", "emit-deploy", EmitDeployCommand.Build),
+        new("Run", "optimize", OptimizeCommand.Build),
+        new("Run", "run", RunCommand.Build),
+        new("Run", "node", NodeCommand.Build),
+        new("Run", "status", StatusCommand.Build),
+        new("Run", "backup", BackupCommand.Build),
+        new("Run", "upgrade", UpgradeCommand.Build),
+        new("Tools", "fmt", FmtCommand.Build),
+        new("Tools", "explain", ExplainCommand.Build),
+        new("Tools", "doctor", DoctorCommand.Build),
+        new("Tools", "bench", BenchCommand.Build),
+        new("Tools", "lsp", LspCommand.Build),
     ];
 
     /// <summary>The root command.</summary>
@@ -57,7 +57,7 @@ internal static class CommandLine
         var asked = Verbs.Where(verb => verb.Name == first).ToList();
         foreach (var (_, _, build) in asked.Count > 0 ? asked : [.. Verbs])
             root.Add(build(session));
-        var help = new GroupedHelp(name => Array.Find(Verbs, verb => verb.Name == name).Group);
+        var help = new GroupedHelp(name => Array.Find(Verbs, verb => verb.Name == name)!.Group);
         root.Options.OfType<HelpOption>().Single().Action = help;
         root.SetAction(parse =>
         {
@@ -153,4 +153,7 @@ internal static class CommandLine
             names.Push(at.Parent is null ? "mommie" : at.Command.Name);
         return names;
     }
+
+    // A class, because generic code over a tuple is not precompiled and would delay every start.
+    private sealed record Verb(string Group, string Name, Func<Session, Command> Build);
 }
