@@ -101,17 +101,22 @@ type private Walker(common: Common, tally: Tally, started: Started, walks: Walks
         passed <- passed + 1L
         tally.Add(vector, sum)
 
-    // The successors anew, of those moves that depend on what changed; the first failure among all.
+    // By move: how many successors it has. Choosing reads these, and so stays in the processor's cache.
+    let sizes: int[] = Array.zeroCreate shared.Moves.Length
+
+    // The successors anew, of those moves that depend on what changed; the first failure. The others had none, or the walk would have ended.
     let successors changed : FaultKind option =
         let mutable failure = None
 
         for m in 0 .. current.Length - 1 do
             if isNull current[m] || (shared.Concerns m &&& changed) <> 0UL then
-                current[m] <- generator.Move(m, vector)
+                let found = generator.Move(m, vector)
+                current[m] <- found
+                sizes[m] <- found.Changes.Length
 
-            if failure.IsNone && current[m].Failures.Length > 0 then
-                let struct (id, why) = current[m].Failures[0]
-                failure <- Some(FaultKind.Step(id, why))
+                if failure.IsNone && found.Failures.Length > 0 then
+                    let struct (id, why) = found.Failures[0]
+                    failure <- Some(FaultKind.Step(id, why))
 
         failure
 
@@ -126,7 +131,7 @@ type private Walker(common: Common, tally: Tally, started: Started, walks: Walks
 
     // A move, and the index of a successor.
     let choose (dice: Dice) : struct (int * int) voption =
-        let left m = current[m].Changes.Length - beyond[m]
+        let left m = sizes[m] - beyond[m]
         let mutable able = 0
 
         for m in 0 .. current.Length - 1 do
