@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime;
 using Mommie.Benchmarks;
 using Mommie.Benchmarks.Loopback;
 
@@ -49,8 +50,11 @@ if (args.Length < 2)
 {
     var generated = new Pbft(deployment, isGenerated: true, hasTokens);
     var direct = new Pbft(deployment, isGenerated: false, hasTokens);
-    for (var i = 0; i < 4; i++)
+
+    // The JIT's time would be charged to both systems, and so bring their ratio closer to 1.
+    for (var (i, compiled) = (0, 0L); i < 4 || (i < 100 && JitInfo.GetCompiledMethodCount() > compiled + 2); i++)
     {
+        compiled = JitInfo.GetCompiledMethodCount();
         generated.Slice();
         direct.Slice();
     }
