@@ -64,6 +64,25 @@ public sealed class MatcherTableTests
     }
 
     [Fact]
+    public void A_fifo_agrees_with_a_queue_while_it_wraps_and_grows()
+    {
+        var (random, fifo, model) = (new Random(0), new Fifo<string?>(), new Queue<string?>());
+        for (var step = 0; step < 2_000; step++)
+        {
+            if (model.Count > 0 && random.Next(10) < (step / 200 % 2 == 0 ? 3 : 7))
+            {
+                Assert.Equal(model.Dequeue(), fifo.Dequeue());
+                continue;
+            }
+
+            var element = step % 5 == 0 ? null : $"{step}";
+            model.Enqueue(element);
+            fifo.Enqueue(element);
+            Assert.Equal(model, fifo.Copy());
+        }
+    }
+
+    [Fact]
     public void A_principal_map_keeps_interned_and_other_names_apart()
     {
         var map = new PrincipalMap<int>();

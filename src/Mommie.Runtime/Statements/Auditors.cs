@@ -1,3 +1,5 @@
+using Mommie.Runtime.Sharing;
+
 namespace Mommie.Runtime;
 
 /// <summary>
@@ -5,25 +7,24 @@ namespace Mommie.Runtime;
 /// </summary>
 public readonly struct Auditors : IEquatable<Auditors>
 {
+    // An empty set that stands for ANYONE by its identity, so that the slot is one word.
+    private static readonly ValueSet<Principal> Everyone = new(SetParts<Principal>.Empty);
+
     private readonly ValueSet<Principal>? members;
 
-    private Auditors(ValueSet<Principal>? members, bool anyone)
-    {
-        this.members = members;
-        IsAnyone = anyone;
-    }
+    private Auditors(ValueSet<Principal>? members) => this.members = members;
 
     /// <summary><c>NOONE</c>: the statement is repudiable.</summary>
     public static Auditors NoOne => default;
 
     /// <summary><c>ANYONE</c>: the statement is universally auditable.</summary>
-    public static Auditors Anyone => new(null, true);
+    public static Auditors Anyone => new(Everyone);
 
     /// <summary>Whether everyone is an auditor.</summary>
-    public bool IsAnyone { get; }
+    public bool IsAnyone => ReferenceEquals(members, Everyone);
 
     /// <summary>The auditors by name; empty for NOONE and for ANYONE.</summary>
-    public ValueSet<Principal> Members => members ?? ValueSet<Principal>.Empty;
+    public ValueSet<Principal> Members => members is null || IsAnyone ? ValueSet<Principal>.Empty : members;
 
     /// <summary>A set of auditors.</summary>
     /// <param name="members">The auditors.</param>
@@ -48,7 +49,7 @@ public readonly struct Auditors : IEquatable<Auditors>
     /// <summary>A set of auditors; the empty set is NOONE.</summary>
     /// <param name="members">The auditors.</param>
     /// <returns>The slot.</returns>
-    public static Auditors Of(ValueSet<Principal> members) => new(members, false);
+    public static Auditors Of(ValueSet<Principal> members) => new(members);
 
     /// <summary>Whether a principal is an auditor.</summary>
     /// <param name="principal">The principal.</param>
@@ -58,11 +59,12 @@ public readonly struct Auditors : IEquatable<Auditors>
     /// <summary>Whether all of a set are auditors.</summary>
     /// <param name="required">The auditors asked for.</param>
     /// <returns>Whether each may audit the statement.</returns>
-    public bool ContainsAll(ValueSet<Principal> required) => IsAnyone || required.IsSubsetOf(Members);
+    public bool ContainsAll(ValueSet<Principal> required) =>
+        ReferenceEquals(required, members) || IsAnyone || required.IsSubsetOf(Members);
 
     /// <inheritdoc/>
     public bool Equals(Auditors other) =>
-        IsAnyone == other.IsAnyone && (ReferenceEquals(members, other.members) || Members.Equals(other.Members));
+        ReferenceEquals(members, other.members) || (IsAnyone == other.IsAnyone && Members.Equals(other.Members));
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => obj is Auditors other && Equals(other);

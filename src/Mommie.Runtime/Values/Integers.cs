@@ -68,6 +68,12 @@ public static class Integers
             throw new SpecificationException("division by zero");
         }
 
+        // Many processors divide 32 bits several times faster than 64.
+        if ((ulong)(a | b) <= uint.MaxValue)
+        {
+            return (uint)a % (uint)b;
+        }
+
         // long.MinValue % -1 overflows in hardware; the remainder by -1 is 0.
         var remainder = b == -1 ? 0 : a % b;
         return remainder >= 0 ? remainder

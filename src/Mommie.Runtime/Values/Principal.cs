@@ -24,6 +24,21 @@ public readonly record struct Principal(string Name)
     /// <summary>A hash that is consecutive for principals that were named one after the other.</summary>
     internal int Ordinal => name?.Ordinal ?? 0;
 
+    /// <summary>The index of this principal in a list; -1 if it is not there.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal int IndexIn(ReadOnlySpan<Principal> principals)
+    {
+        for (var i = 0; i < principals.Length; i++)
+        {
+            if (principals[i].name == name)
+            {
+                return i;
+            }
+        }
+
+        return name is { IsInterned: false } ? principals.IndexOf(this) : -1;
+    }
+
     /// <summary>Whether the names are equal.</summary>
     /// <param name="other">The other principal.</param>
     /// <returns>Whether they are the same principal.</returns>

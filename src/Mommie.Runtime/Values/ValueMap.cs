@@ -230,8 +230,11 @@ public sealed class ValueMap<TKey, TValue>
         var entry = Option.Some(value);
         var extended = position == values.Count ? keys.With(key, out _) : keys;
         var updated = ownsLeaf ? values.SetInPlace(position, entry) : values.Set(position, entry, hasRoom: true);
-        return ownsLeaf && count == Count ? this : new(extended, updated, count);
+        return new(extended, updated, count);
     }
+
+    /// <summary>Changes the value of a key in place. The caller owns its leaf.</summary>
+    internal void Overwrite(int position, TValue value) => values.SetInPlace(position, Option.Some(value));
 
     /// <summary>A copy with the value that a position had before it was updated in place.</summary>
     internal ValueMap<TKey, TValue> Restore(int position, Option<TValue> value) =>

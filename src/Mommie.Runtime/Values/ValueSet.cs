@@ -181,6 +181,27 @@ public sealed class ValueSet<T> : IReadOnlyCollection<T>, IEquatable<ValueSet<T>
     /// <summary>The set with one more member, and the member's position.</summary>
     internal ValueSet<T> With(T item, out int position)
     {
+        if (parts.Index is { } index)
+        {
+            var hash = SetParts<T>.HashOf(item);
+            position = index.IndexOf(item, hash, parts.Length, parts.Removed);
+            if (position >= 0)
+            {
+                return this;
+            }
+
+            if (index.TryAppend(item, hash, parts.Length))
+            {
+                position = parts.Length;
+                return new(parts.WithNext(hash));
+            }
+        }
+
+        return Rebuilt(item, out position);
+    }
+
+    private ValueSet<T> Rebuilt(T item, out int position)
+    {
         var builder = new SetBuilder<T>(parts, 1);
         position = builder.Add(item);
         return Or(builder.Parts);

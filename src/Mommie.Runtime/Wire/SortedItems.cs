@@ -23,7 +23,10 @@ internal sealed class SortedItems
             items = new Item[16];
         }
 
-        copy = copy.Length > 1 << 20 ? [] : copy;
+        if (copy.Length > 1 << 20)
+        {
+            copy = [];
+        }
     }
 
     internal void Truncate(int count) => Count = count;

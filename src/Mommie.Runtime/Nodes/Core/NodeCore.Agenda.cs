@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Runtime.CompilerServices;
 using Mommie.Runtime.Nodes.Matching;
 using Mommie.Runtime.Wire;
 using Mommie.Runtime.Wire.Chunks;
@@ -11,16 +12,16 @@ public abstract partial class NodeCore
     // Beyond this many untried matches a new one is tried at once, so that a large join is never held whole.
     private const int MaxBacklog = 16_384;
 
-    private readonly Queue<Match> agenda = new();
-    private readonly List<Waiting> changes = [];
-    private List<Match> delayed = [];
-    private List<Match> looked = [];
-    private readonly PriorityQueue<Match, (TimeSpan, long)> timers = new();
-    private long timersSet;
+    private readonly Timers timers = new();
+
+    // Null is a match that has fired for good. It only counts towards the backlog.
+    private Fifo<Match?> agenda = new();
+    private Fifo<Waiting> changes = new();
+    private Fifo<Match> delayed = new();
 
     /// <inheritdoc/>
     public TimeSpan? NextDeadline =>
-        timers.TryPeek(out _, out var next) && !(Collector.Deadline < next.Item1) ? next.Item1 : Collector.Deadline;
+        timers.TryPeek(out var next) && !(Collector.Deadline < next.Due) ? next.Due : Collector.Deadline;
 
     internal WaitLists WaitLists { get; } = new();
 
@@ -28,10 +29,10 @@ public abstract partial class NodeCore
     public void Advance(TimeSpan now)
     {
         Now = now;
-        while (timers.TryPeek(out var match, out var due) && due.Item1 <= now)
+        while (timers.TryPeek(out var next) && next.Due <= now)
         {
-            timers.Dequeue().Timers--;
-            Queue(match);
+            timers.Disarm();
+            Queue(next.Match);
         }
     }
 
@@ -42,7 +43,7 @@ public abstract partial class NodeCore
         ArgumentNullException.ThrowIfNull(match);
         if (match.IsDelayed)
         {
-            delayed.Add(match);
+            delayed.Enqueue(match);
         }
         else
         {
@@ -71,7 +72,7 @@ public abstract partial class NodeCore
         Account(match);
     }
 
-    internal void HasChanged(Waiting waiting) => changes.Add(waiting);
+    internal void HasChanged(Waiting waiting) => changes.Enqueue(waiting);
 
     internal void Queue(Match match)
     {
@@ -79,28 +80,27 @@ public abstract partial class NodeCore
         {
             match.IsQueued = true;
             agenda.Enqueue(match);
-            match.PrefetchElements();
         }
     }
 
     /// <summary>The matches of a transition whose timers are armed or have just expired.</summary>
     internal List<Match> TimedMatches(TransitionState transition) =>
-        [.. timers.UnorderedItems.Select(timer => timer.Element).Concat(agenda).Where(m => m.Transition == transition)];
+        [.. timers.Matches.Concat(agenda.Copy().OfType<Match>()).Where(m => m.Transition == transition)];
 
-    internal void WakeAt(TimeSpan due, Match match)
-    {
-        match.Timers++;
-        timers.Enqueue(match, (due, timersSet++));
-    }
+    internal void WakeAt(TimeSpan due, Match match) => timers.Arm(match, due);
 
     // A join is charged for as long as it waits. One that finds no room is dropped.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Account(Match match)
     {
-        if (!match.IsJoin || match.IsQueued || ReplaysFormat2)
+        if (match.IsJoin && !match.IsQueued && !ReplaysFormat2)
         {
-            return;
+            AccountJoin(match);
         }
+    }
 
+    private void AccountJoin(Match match)
+    {
         if (!match.IsWaiting || match.IsGone)
         {
             JoinQuotas.Refund(match);
@@ -131,11 +131,10 @@ public abstract partial class NodeCore
     private void DropIdleTimers()
     {
         while (
-            timers.TryPeek(out var match, out var due)
-            && (!match.MayBeDueAt(due.Item1) || (match.IsGone && !ReplaysFormat2))
+            timers.TryPeek(out var next) && (!next.Match.MayBeDueAt(next.Due) || (next.Match.IsGone && !ReplaysFormat2))
         )
         {
-            timers.Dequeue().Timers--;
+            timers.Disarm();
         }
     }
 
@@ -144,20 +143,18 @@ public abstract partial class NodeCore
     {
         while (changes.Count > 0 || delayed.Count > 0)
         {
-            for (var i = 0; i < changes.Count; i++)
+            while (changes.Count > 0)
             {
-                changes[i].Wake();
+                changes.Dequeue().Wake();
             }
 
-            changes.Clear();
-            (delayed, looked) = (looked, delayed);
-            foreach (var match in looked)
+            // A search makes no match and changes nothing.
+            while (delayed.Count > 0)
             {
+                var match = delayed.Dequeue();
                 Find(match);
                 Account(match);
             }
-
-            looked.Clear();
         }
     }
 }

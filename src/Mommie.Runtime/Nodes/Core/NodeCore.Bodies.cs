@@ -58,9 +58,7 @@ public abstract partial class NodeCore
     internal void Publish(WireStatement statement, IRecord record, IReadOnlyList<WireStatement> citing) =>
         effects.Publish(statement, record, citing);
 
-    internal void Retire(MatchElement held, WireStatement statement) => effects.Retire(held, 0, statement);
-
-    internal void Retire(long arrival, WireStatement statement) => effects.Retire(null, arrival, statement);
+    internal List<ArrivalOrder.Slot> RetireFrom(StatementTable table) => effects.RetireFrom(table);
 
     /// <summary>An OUTPUT of a body.</summary>
     /// <param name="output">Its name.</param>

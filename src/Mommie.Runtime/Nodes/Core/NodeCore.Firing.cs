@@ -30,7 +30,7 @@ public abstract partial class NodeCore
         if (!isInitialised)
         {
             isInitialised = true;
-            if (!Fire("INIT", 0, null))
+            if (!Fire(null))
             {
                 throw new NodeStoppedException(
                     $"INIT of {Me} reads a value that is missing (line {Line}): {lastUndone!.Cause}"
@@ -41,7 +41,7 @@ public abstract partial class NodeCore
         while (Attempts < last)
         {
             Settle();
-            if (!agenda.TryDequeue(out var match))
+            if (agenda.Count == 0)
             {
                 Collector.Collect();
                 DropIdleTimers();
@@ -53,8 +53,11 @@ public abstract partial class NodeCore
                 return false;
             }
 
-            match.IsQueued = false;
-            FireOne(match);
+            if (agenda.Dequeue() is { } match)
+            {
+                match.IsQueued = false;
+                FireOne(match);
+            }
         }
 
         Collector.Collect();
@@ -76,34 +79,48 @@ public abstract partial class NodeCore
             return;
         }
 
-        var transition = match.Transition;
-        var (hasFired, undoneBefore) = (false, undone);
-        while (FindToFire(match))
+        if (!FindToFire(match))
         {
-            hasFired = Fire(transition.Name, transition.Line, match);
-            if (hasFired || replaysFormat1)
-            {
-                break;
-            }
-
-            match.SkipChosen();
+            Account(match);
+            return;
         }
 
-        transition.EndTurn();
-        if (hasFired)
+        var hasFired = Fire(match) || FireAnother(match);
+        match.Transition.EndTurn();
+        if (!hasFired)
+        {
+            match.WaitFor(match.Reads);
+            Account(match);
+        }
+        else if (match is { IsDone: true, Account: null, IsQueued: false })
+        {
+            agenda.Enqueue(null);
+        }
+        else
         {
             // Other instances may be enabled by the same statements.
             Consider(match);
         }
-        else if (undone > undoneBefore)
+    }
+
+    // After a firing was undone.
+    private bool FireAnother(Match match)
+    {
+        while (!replaysFormat1)
         {
-            match.WaitFor(match.Reads);
+            match.SkipChosen();
+            if (!FindToFire(match))
+            {
+                break;
+            }
+
+            if (Fire(match))
+            {
+                return true;
+            }
         }
 
-        if (!hasFired)
-        {
-            Account(match);
-        }
+        return false;
     }
 
     private bool FindToFire(Match match)
@@ -121,8 +138,10 @@ public abstract partial class NodeCore
         if (!replaysFormat1)
         {
             // No variable has changed in the end. Two failing matches would otherwise wake each other for ever.
-            changes.ForEach(change => change.Unmark());
-            changes.Clear();
+            while (changes.Count > 0)
+            {
+                changes.Dequeue().Unmark();
+            }
         }
 
         undone++;
@@ -131,7 +150,7 @@ public abstract partial class NodeCore
     }
 
     // False where the body had no value and everything is as before. INIT has no match.
-    private bool Fire(string transition, int line, Match? match)
+    private bool Fire(Match? match)
     {
         Attempt++;
         Save();
@@ -155,21 +174,39 @@ public abstract partial class NodeCore
         }
         catch (Exception e) when (HasNoValue(e) && !HasCalled)
         {
-            RollBack(UndoneFiring.Of(transition, Line, e));
+            RollBack(UndoneFiring.Of(NameOf(match), Line, e));
             return false;
         }
         catch (Exception e)
         {
-            throw new NodeStoppedException($"{transition} at {Me} cannot go on (line {Line}): {e.Message}", e);
+            throw new NodeStoppedException($"{NameOf(match)} at {Me} cannot go on (line {Line}): {e.Message}", e);
         }
 
         firings++;
         Collector.NoteFiring();
-        Witness?.Fired(
-            new(Me, transition, line, match?.Bindings ?? [], before!, Values(), effects.Published!, effects.Outputs!)
-        );
+        if (Witness is not null)
+        {
+            Report(match, before!);
+        }
+
         match?.HasFired();
         effects.Carry();
         return true;
     }
+
+    private void Report(Match? match, IReadOnlyList<(string Name, object Value)> before) =>
+        Witness!.Fired(
+            new(
+                Me,
+                NameOf(match),
+                match?.Transition.Line ?? 0,
+                match?.Bindings ?? [],
+                before,
+                Values(),
+                effects.Published!,
+                effects.Outputs!
+            )
+        );
+
+    private static string NameOf(Match? match) => match?.Transition.Name ?? "INIT";
 }

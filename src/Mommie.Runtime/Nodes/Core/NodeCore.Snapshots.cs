@@ -89,8 +89,6 @@ public abstract partial class NodeCore
         return state?.Outputs.Read(ref reader);
     }
 
-    internal StatementTable? FindTable(int recordType) => TableOf(recordType);
-
     internal void Resume(TimeSpan now, NodeCounters counters)
     {
         (Now, isInitialised) = (now, true);
@@ -124,7 +122,7 @@ public abstract partial class NodeCore
 
     private void KeepDeadlines()
     {
-        foreach (var match in timers.UnorderedItems.Select(timer => timer.Element).Distinct().Where(m => !m.IsGone))
+        foreach (var match in timers.Matches.Distinct().Where(m => !m.IsGone))
         {
             match.KeepDeadlines();
         }
@@ -163,7 +161,7 @@ public abstract partial class NodeCore
     private void ClearMatches()
     {
         WaitLists.Clear();
-        changes.Clear();
+        changes = new();
         timers.Clear();
         Budgets.Clear();
         JoinQuotas.Clear();
@@ -177,8 +175,9 @@ public abstract partial class NodeCore
     private void ParkAll()
     {
         Settle();
-        while (agenda.TryDequeue(out var match))
+        while (agenda.Count > 0)
         {
+            var match = agenda.Dequeue()!;
             match.IsQueued = false;
             if (match.Transition.IsDelayed || Find(match))
             {

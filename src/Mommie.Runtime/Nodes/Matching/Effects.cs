@@ -8,7 +8,10 @@ namespace Mommie.Runtime.Nodes.Matching;
 /// <param name="host">What carries out the effects.</param>
 internal sealed class Effects(NodeCore core, INodeHost host)
 {
-    private readonly List<Effect> pending = [];
+    // The statements of all pending RETIREs, each of which has a run of them.
+    private readonly List<ArrivalOrder.Slot> retired = [];
+    private Effect[] pending = new Effect[2];
+    private int count;
 
     private enum Kind
     {
@@ -26,28 +29,45 @@ internal sealed class Effects(NodeCore core, INodeHost host)
 
     internal void Begin(bool isWatched)
     {
-        pending.Clear();
-        Published = isWatched ? [] : null;
-        Outputs = isWatched ? [] : null;
+        // Anything is left only if a body was undone, or a host threw.
+        if (count > 0)
+        {
+            Discard();
+        }
+
+        if (isWatched || Published is not null)
+        {
+            Published = isWatched ? [] : null;
+            Outputs = isWatched ? [] : null;
+        }
     }
 
-    internal void Add(Action action) => pending.Add(new(Kind.Run, action));
+    internal void Add(Action action) => Append(Kind.Run, action);
 
     internal void Publish(WireStatement statement, IRecord record, IReadOnlyList<WireStatement> citing)
     {
         Published?.Add(new(statement.Issuer, statement.Verifiers, statement.Auditors, record));
-        pending.Add(new(Kind.Publish, record, statement, citing));
+        ref var effect = ref Append(Kind.Publish, record);
+        (effect.Statement, effect.Citing) = (statement, citing);
     }
 
     internal void Emit(NodeCall output)
     {
         Outputs?.Add(output);
-        pending.Add(new(Kind.Emit, output));
+        Append(Kind.Emit, output);
     }
 
-    /// <summary>Retires a statement. One that is in a tally has no object, and is known by its arrival.</summary>
-    internal void Retire(MatchElement? held, long arrival, WireStatement statement) =>
-        pending.Add(new(Kind.Retire, held, statement, Arrival: arrival));
+    /// <summary>Begins or continues a RETIRE.</summary>
+    /// <returns>The list to add its statements to, before any other effect.</returns>
+    internal List<ArrivalOrder.Slot> RetireFrom(StatementTable table)
+    {
+        if (count == 0 || pending[count - 1].Subject != table)
+        {
+            Append(Kind.Retire, table);
+        }
+
+        return retired;
+    }
 
     /// <summary>Frees the evidence for a statement of another node, between firings.</summary>
     internal void Release(WireStatement statement) => host.Retire(statement);
@@ -55,51 +75,68 @@ internal sealed class Effects(NodeCore core, INodeHost host)
     internal void Carry()
     {
         // A statement taken in only makes matches: no effect adds another.
-        foreach (ref readonly var effect in CollectionsMarshal.AsSpan(pending))
+        for (var i = 0; i < count; i++)
         {
+            ref readonly var effect = ref pending[i];
             switch (effect.Kind)
             {
                 case Kind.Publish:
                     // What a node says to itself it holds before anything else fires.
-                    TableOf(effect).TakeOwn(effect.Statement!, Unsafe.As<IRecord>(effect.Subject!));
-                    host.Publish(effect.Statement!, effect.Citing!);
+                    core.FindTable(effect.Statement!.RecordType)!
+                        .TakeOwn(effect.Statement, Unsafe.As<IRecord>(effect.Subject));
+                    host.Publish(effect.Statement, effect.Citing!);
                     break;
                 case Kind.Retire:
-                    Remove(effect);
-                    host.Retire(effect.Statement!);
+                    var end = i + 1 < count ? pending[i + 1].RetiredBefore : retired.Count;
+                    Unsafe
+                        .As<StatementTable>(effect.Subject)
+                        .Remove(CollectionsMarshal.AsSpan(retired)[effect.RetiredBefore..end], host);
                     break;
                 case Kind.Emit:
-                    host.Emit((NodeCall)effect.Subject!);
+                    host.Emit((NodeCall)effect.Subject);
                     break;
                 default:
-                    ((Action)effect.Subject!)();
+                    ((Action)effect.Subject)();
                     break;
             }
         }
 
-        pending.Clear();
+        Discard();
     }
 
-    private StatementTable TableOf(in Effect effect) => core.FindTable(effect.Statement!.RecordType)!;
-
-    private void Remove(in Effect effect)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private ref Effect Append(Kind kind, object subject)
     {
-        if (effect.Subject is null)
+        if (count == pending.Length)
         {
-            TableOf(effect).Remove(effect.Arrival);
+            Array.Resize(ref pending, 2 * count);
         }
-        else
-        {
-            TableOf(effect).Remove(Unsafe.As<MatchElement>(effect.Subject));
-        }
+
+        ref var effect = ref pending[count++];
+        (effect.Kind, effect.Subject, effect.RetiredBefore) = (kind, subject, retired.Count);
+        return ref effect;
     }
 
-    // Subject is the record published, the statement retired, the output or the action.
-    private readonly record struct Effect(
-        Kind Kind,
-        object? Subject,
-        WireStatement? Statement = null,
-        IReadOnlyList<WireStatement>? Citing = null,
-        long Arrival = 0
-    );
+    private void Discard()
+    {
+        while (count > 0)
+        {
+            pending[--count] = default;
+        }
+
+        retired.Clear();
+    }
+
+    private struct Effect
+    {
+        internal Kind Kind;
+
+        // The record published, the table retired from, the output or the action.
+        internal object Subject;
+        internal WireStatement? Statement;
+        internal IReadOnlyList<WireStatement>? Citing;
+
+        // How many statements the effects before it retire.
+        internal int RetiredBefore;
+    }
 }

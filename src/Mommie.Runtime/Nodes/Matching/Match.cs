@@ -10,8 +10,11 @@ namespace Mommie.Runtime.Nodes.Matching;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class Match
 {
-    // One element, or an array of those of a join. Null if there is none, or if the release generated the match.
-    private object? elements;
+    // Null if there is none, or if the release generated the match.
+    private MatchElement? first;
+
+    // The second element if there are two; otherwise null, or an array of all the others.
+    private object? others;
 
     // At how many places it waits; the count stops at 2.
     private byte places;
@@ -29,20 +32,17 @@ public abstract class Match
 
     /// <summary>Its statement, if a place may keep that instead of the match: only that place refers to the match.</summary>
     internal MatchElement? SleepingElement =>
-        places == 1 && !HasSlept && !IsQueued && Timers == 0 && !HasDelays && Transition.Number >= 0
-            ? Unsafe.As<MatchElement>(elements)
-            : null;
+        places == 1 && !HasSlept && !IsQueued && Timers == 0 && !HasDelays && Transition.Number >= 0 ? first : null;
 
     /// <summary>Whether its transition has AFTER or EVERY.</summary>
     internal bool IsDelayed { get; private protected init; }
 
     internal bool IsJoin { get; private set; }
 
+    internal ushort ElementCount { get; private set; }
+
     /// <summary>Whether its one instance has fired, so that a search would find nothing and wait for nothing.</summary>
     internal bool IsDone { get; private protected set; }
-
-    /// <summary>The elements of a join.</summary>
-    internal MatchElement[] Elements => Unsafe.As<MatchElement[]>(elements!);
 
     /// <summary>The account that a waiting join is charged to.</summary>
     internal JoinQuotas.Account? Account { get; set; }
@@ -52,14 +52,9 @@ public abstract class Match
     {
         get
         {
-            if (!IsJoin)
+            for (var i = 0; i < ElementCount; i++)
             {
-                return Unsafe.As<MatchElement>(elements)?.IsGone == true;
-            }
-
-            foreach (var element in Elements)
-            {
-                if (element.IsGone)
+                if (ElementAt(i).IsGone)
                 {
                     return true;
                 }
@@ -75,7 +70,7 @@ public abstract class Match
     private protected virtual bool HasDelays => false;
 
     /// <summary>What all matches of the transition share.</summary>
-    internal abstract TransitionState Transition { get; }
+    internal TransitionState Transition { get; private protected init; } = null!;
 
     /// <summary>Everything that the conditions and the body of the transition read and that can change.</summary>
     protected internal abstract Waits[] Reads { get; }
@@ -89,29 +84,34 @@ public abstract class Match
     /// <summary>Looks for an instance that is enabled, and says where to wait if there is none.</summary>
     protected internal abstract void Search();
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void Bind(ReadOnlySpan<MatchElement> to)
     {
-        IsJoin = to.Length != 1;
-        elements = to switch
+        (IsJoin, ElementCount) = (to.Length != 1, (ushort)to.Length);
+        if (to.Length > 0)
         {
-            [var one] => one,
-            [var first, var second] => new[] { first, second },
-            _ => to.ToArray(),
-        };
+            first = to[0];
+        }
+
+        if (to.Length > 1)
+        {
+            others = to.Length == 2 ? to[1] : to[1..].ToArray();
+        }
     }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal MatchElement ElementAt(int index) =>
+        index == 0 ? first!
+        : ElementCount == 2 ? Unsafe.As<MatchElement>(others!)
+        : Unsafe.As<MatchElement[]>(others!)[index - 1];
 
     /// <summary>Starts loading its elements.</summary>
     internal void PrefetchElements()
     {
-        if (!IsJoin)
+        Prefetch.Object(first);
+        if (IsJoin)
         {
-            Prefetch.Object(elements);
-            return;
-        }
-
-        foreach (var element in Elements)
-        {
-            Prefetch.Object(element);
+            Prefetch.Object(others);
         }
     }
 
@@ -173,12 +173,14 @@ public abstract class Match<TInstance> : Match
     // A period of zero would never let the node rest.
     private static readonly TimeSpan MinPeriod = TimeSpan.FromMilliseconds(1);
 
-    private readonly Transition<TInstance> transition;
     private Delays<TInstance>? delays;
     private bool isChosen;
 
     // Whether the search that is under way has found an enabled instance of a delayed transition.
     private bool isLooking;
+
+    // Whether the search that is under way has looked up the one instance, and found that it has not fired.
+    private bool isUnfired;
 
     // The hash of the instance, if there is only one; otherwise that of the one last looked up.
     private int hash;
@@ -188,11 +190,10 @@ public abstract class Match<TInstance> : Match
     protected Match(Transition<TInstance> transition)
     {
         ArgumentNullException.ThrowIfNull(transition);
-        this.transition = transition;
-        IsDelayed = transition.IsDelayed;
+        (Transition, IsDelayed) = (transition, transition.IsDelayed);
     }
 
-    internal override TransitionState Transition => transition;
+    private Transition<TInstance> State => Unsafe.As<Transition<TInstance>>(Transition);
 
     private protected override bool HasDelays => delays is not null;
 
@@ -206,21 +207,29 @@ public abstract class Match<TInstance> : Match
 
     internal override void KeepDeadlines()
     {
-        foreach (var (instance, due) in delays?.All.Where(delay => delay.Due > transition.Core.Now) ?? [])
+        foreach (var (instance, due) in delays?.All.Where(delay => delay.Due > State.Core.Now) ?? [])
         {
-            transition.KeepDeadline(instance, due);
+            State.KeepDeadline(instance, due);
         }
     }
 
     internal override bool Find()
     {
-        isChosen = false;
-        if (!IsDelayed)
+        isChosen = isUnfired = false;
+        if (IsDelayed)
+        {
+            SearchDelayed();
+        }
+        else
         {
             Search();
-            return isChosen;
         }
 
+        return isChosen;
+    }
+
+    private void SearchDelayed()
+    {
         isLooking = false;
         try
         {
@@ -234,31 +243,32 @@ public abstract class Match<TInstance> : Match
                 delays = null;
             }
         }
-
-        return isChosen;
     }
 
-    internal override void SkipChosen() => (transition.Skipped ??= []).Add(transition.Chosen!);
+    internal override void SkipChosen() => (State.Skipped ??= []).Add(State.Chosen!);
 
     internal override void HasFired()
     {
-        var chosen = transition.Chosen!;
+        var chosen = State.Chosen!;
         delays?.Remove(chosen);
 
         // A call is part of its instance, and never comes again.
-        if (transition.Core.TakesCall)
+        if (State.Core.TakesCall)
         {
             return;
         }
 
-        if (transition.IsPeriodic)
+        if (State.IsPeriodic)
         {
             RestartPeriodElsewhere(chosen);
         }
         else
         {
-            transition.Fired.Add(chosen, hash != 0 ? hash : FiredSet<TInstance>.HashOf(chosen));
-            IsDone = transition.HasOneInstance && !IsDelayed && !transition.Core.ReplaysFormat2;
+            IsDone = State.HasOneInstance && !IsDelayed && !State.Core.ReplaysFormat2;
+            if (!IsDone || !State.IsCollectable(chosen))
+            {
+                State.AddFired(chosen, hash != 0 ? hash : FiredSet<TInstance>.HashOf(chosen));
+            }
         }
     }
 
@@ -267,19 +277,26 @@ public abstract class Match<TInstance> : Match
     /// <returns>Whether it has.</returns>
     protected bool IsFired(TInstance instance)
     {
-        var fired = transition.Fired;
-        if (hash == 0 || !transition.HasOneInstance)
+        if (isUnfired)
+        {
+            return false;
+        }
+
+        var fired = State.Fired;
+        if (hash == 0 || !State.HasOneInstance)
         {
             hash = fired.Count == 0 ? 0 : FiredSet<TInstance>.HashOf(instance);
         }
 
-        return hash != 0 && fired.Contains(instance, hash);
+        var isFired = hash != 0 && fired.Contains(instance, hash);
+        isUnfired = !isFired && State.HasOneInstance;
+        return isFired;
     }
 
     /// <summary>As <see cref="IsFired"/>, but with the same answer before and after a dead instance is collected.</summary>
     /// <param name="instance">The instance.</param>
     /// <returns>Whether it has fired and is not dead.</returns>
-    protected bool IsFiredAndLive(TInstance instance) => IsFired(instance) && !transition.IsDead(instance);
+    protected bool IsFiredAndLive(TInstance instance) => IsFired(instance) && !State.IsDead(instance);
 
     /// <summary>
     /// As <see cref="IsFiredAndLive"/>, for a search whose conditions all hold. The match then waits only for another instance,
@@ -287,23 +304,19 @@ public abstract class Match<TInstance> : Match
     /// </summary>
     /// <param name="instance">The instance.</param>
     /// <returns>Whether it has fired.</returns>
-    protected bool IsSpent(TInstance instance) => !transition.Core.ReplaysFormat2 && IsFiredAndLive(instance);
+    protected bool IsSpent(TInstance instance) => !State.Core.ReplaysFormat2 && IsFiredAndLive(instance);
 
     /// <summary>Says that an instance is enabled.</summary>
     /// <param name="instance">The instance.</param>
     /// <returns>Whether it fires now, so that nothing else has to be looked for.</returns>
     protected bool Choose(TInstance instance)
     {
-        if (IsFired(instance))
-        {
-            return false;
-        }
+        return (isUnfired || !IsFired(instance)) && (!IsDelayed || IsDue(instance)) && TryPick(instance);
+    }
 
-        if (!IsDelayed)
-        {
-            return TryPick(instance);
-        }
-
+    // Starts the delay of an enabled instance, unless it is running.
+    private bool IsDue(TInstance instance)
+    {
         if (!isLooking)
         {
             isLooking = true;
@@ -314,21 +327,20 @@ public abstract class Match<TInstance> : Match
         {
             due = Deadline(instance);
             delays.Add(instance, due);
-            transition.Core.WakeAt(due, this);
+            State.Core.WakeAt(due, this);
         }
 
-        if (due > transition.Core.Now)
+        if (due > State.Core.Now)
         {
             return false;
         }
 
-        if (!transition.Core.MayFire)
+        if (!State.Core.MayFire)
         {
-            transition.Core.Queue(this);
-            return false;
+            State.Core.Queue(this);
         }
 
-        return TryPick(instance);
+        return State.Core.MayFire;
     }
 
     /// <summary>How long the instance that is being chosen must have been enabled without interruption.</summary>
@@ -337,34 +349,34 @@ public abstract class Match<TInstance> : Match
 
     private TimeSpan Deadline(TInstance instance)
     {
-        if (transition.Deadlines?.TryGetValue(instance, out var kept) == true)
+        if (State.Deadlines?.TryGetValue(instance, out var kept) == true)
         {
             return kept;
         }
 
         var delay = Delay();
-        return transition.Core.Now + (transition.IsPeriodic && delay < MinPeriod ? MinPeriod : delay);
+        return State.Core.Now + (State.IsPeriodic && delay < MinPeriod ? MinPeriod : delay);
     }
 
     // An instance fires once a period, however many matches enable it.
     private void RestartPeriodElsewhere(TInstance instance)
     {
-        foreach (var other in transition.Core.TimedMatches(transition))
+        foreach (var other in State.Core.TimedMatches(State))
         {
             if (((Match<TInstance>)other).delays?.Remove(instance) == true)
             {
-                transition.Core.Consider(other);
+                State.Core.Consider(other);
             }
         }
     }
 
     private bool TryPick(TInstance instance)
     {
-        if (transition.Core.MayFire)
+        if (State.Core.MayFire)
         {
-            transition.Chosen = instance;
+            State.Chosen = instance;
         }
 
-        return isChosen = transition.Skipped?.Contains(instance) != true;
+        return isChosen = State.Skipped?.Contains(instance) != true;
     }
 }

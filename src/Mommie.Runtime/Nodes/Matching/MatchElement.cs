@@ -28,6 +28,9 @@ public abstract class MatchElement
     /// <summary>Whether a join with it was dropped for lack of quota.</summary>
     internal bool HasCutJoins { get; set; }
 
+    /// <summary>Whether it is a <see cref="Tally"/>. This is faster to test than its type.</summary>
+    internal bool IsGroup { get; private protected init; }
+
     /// <summary>Whether it is gone, and neither a citation nor a PUBLISH can revive it.</summary>
     internal virtual bool IsGoneForGood => IsGone;
 

@@ -57,7 +57,10 @@ public sealed class Transition<TInstance>(NodeCore core, string name, int line, 
         ICollectable
     where TInstance : notnull
 {
+    private const int MinSweep = 256;
+
     private Func<TInstance, bool>? isDead;
+    private int sweepAt = MinSweep;
 
     int ICollectable.Count => Fired.Count;
 
@@ -80,9 +83,24 @@ public sealed class Transition<TInstance>(NodeCore core, string name, int line, 
         Core.Collector.Register(this);
     }
 
-    void ICollectable.Sweep() => Fired.RemoveWhere(IsDead);
+    void ICollectable.Sweep() => Sweep();
+
+    // The node sweeps seldom if something else of it never dies. The dead instances here need not wait for that.
+    internal void AddFired(TInstance instance, int hash)
+    {
+        if (Fired.Count >= sweepAt && isDead is not null && Core.Collector.Collects)
+        {
+            Sweep();
+        }
+
+        Fired.AddNew(instance, hash);
+    }
 
     internal bool IsDead(TInstance instance) => Core.Collector.IsDead(isDead, instance);
+
+    /// <summary>Whether the next sweep would forget the instance, as it does one whose firing has moved a counter past it.</summary>
+    internal bool IsCollectable(TInstance instance) =>
+        isDead is not null && Core.Collector.Collects && IsDead(instance);
 
     // Several matches may share an instance. It fires at the earliest of their deadlines.
     internal void KeepDeadline(TInstance instance, TimeSpan due)
@@ -94,4 +112,10 @@ public sealed class Transition<TInstance>(NodeCore core, string name, int line, 
     internal override void ForgetDeadlines() => Deadlines = null;
 
     internal override void EndTurn() => (Chosen, Skipped) = (default, null);
+
+    private void Sweep()
+    {
+        Fired.RemoveWhere(IsDead);
+        sweepAt = MinSweep + (2 * Fired.Count);
+    }
 }

@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace Mommie.Runtime.Sharing;
 
 /// <summary>Collects the entries of a new map.</summary>
@@ -7,7 +9,7 @@ internal sealed class MapBuilder<TKey, TValue>(SetParts<TKey> noKeys, int expect
     where TKey : notnull
     where TValue : notnull
 {
-    private readonly List<Option<TValue>> values = [];
+    private readonly List<Option<TValue>> values = new(expected);
     private SetBuilder<TKey> keys = new(noKeys, expected);
 
     internal MapBuilder(int expected)
@@ -30,5 +32,7 @@ internal sealed class MapBuilder<TKey, TValue>(SetParts<TKey> noKeys, int expect
     }
 
     internal ValueMap<TKey, TValue> ToMap(bool keepsRoom = false) =>
-        Count == 0 && !keepsRoom ? ValueMap<TKey, TValue>.Empty : new(new(keys.Parts), [.. values]);
+        Count == 0 && !keepsRoom
+            ? ValueMap<TKey, TValue>.Empty
+            : new(new(keys.Parts), CollectionsMarshal.AsSpan(values));
 }

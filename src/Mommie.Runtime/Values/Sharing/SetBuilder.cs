@@ -41,6 +41,10 @@ internal readonly record struct SetParts<T>(
     /// <summary>What a member adds to the hash of a set. It is a sum: the order of the members must not show.</summary>
     internal static int Mix(int hash) => unchecked(hash * -1640531535);
 
+    /// <summary>The version that also has the next member of the index.</summary>
+    internal SetParts<T> WithNext(int hash) =>
+        new(Items, Length + 1, Count + 1, Removed, Index, unchecked(HashSum + Mix(hash)));
+
     /// <summary>The position of a member; -1 where the value is none.</summary>
     internal int IndexOf(T item)
     {
@@ -50,6 +54,11 @@ internal readonly record struct SetParts<T>(
         }
 
         var items = Items;
+        if (typeof(T) == typeof(Principal))
+        {
+            return ((Principal)(object)item).IndexIn(new(Unsafe.As<Principal[]>(items), 0, Length));
+        }
+
         for (var i = 0; i < Length; i++)
         {
             if (AreEqual(items[i], item))
@@ -107,16 +116,10 @@ internal struct SetBuilder<T>(SetParts<T> parts, int expected)
         {
             index = index.Copy(length, expectedWithThis);
             index.TryAppend(item, hash, length);
+            Parts = Parts with { Items = index.Items, Index = index };
         }
 
-        Parts = Parts with
-        {
-            Items = index.Items,
-            Length = length + 1,
-            Count = Parts.Count + 1,
-            Index = index,
-            HashSum = unchecked(Parts.HashSum + SetParts<T>.Mix(hash)),
-        };
+        Parts = Parts.WithNext(hash);
         return length;
     }
 

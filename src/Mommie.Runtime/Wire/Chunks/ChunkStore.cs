@@ -37,7 +37,8 @@ internal sealed class ChunkStore(IReadOnlyCollection<string> types, bool isSimul
     public IReadOnlyCollection<string> Unbound => unbound;
 
     /// <summary>False if the bytes certainly contain no root.</summary>
-    public static bool MayContainRoot(ReadOnlySpan<byte> bytes) => bytes.IndexOf(RootTag) >= 0;
+    public static bool MayContainRoot(ReadOnlySpan<byte> bytes) =>
+        bytes.Contains(RootTag[0]) && bytes.IndexOf(RootTag) >= 0;
 
     /// <summary>The format of a TYPE under the deployment.</summary>
     public Format<T> FormatOf<T>(string type, Format<T> plain)

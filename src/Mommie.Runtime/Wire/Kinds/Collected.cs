@@ -6,7 +6,7 @@ namespace Mommie.Runtime.Wire.Kinds;
 /// </summary>
 internal struct Collected<T>(int count)
 {
-    private const int AtOnce = 64;
+    internal const int AtOnce = 64;
 
     private T[] items = count == 0 ? [] : new T[Math.Min(count, AtOnce)];
     private int length;

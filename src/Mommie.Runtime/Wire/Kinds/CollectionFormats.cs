@@ -225,7 +225,7 @@ internal sealed class MapFormat<TKey, TValue>(Format<TKey> key, Format<TValue> v
             return false;
         }
 
-        var entries = new MapBuilder<TKey, TValue>(0);
+        var entries = new MapBuilder<TKey, TValue>(Math.Min(count, Collected<TKey>.AtOnce));
         var before = (Start: 0, End: 0);
         for (var i = 0; i < count; i++)
         {

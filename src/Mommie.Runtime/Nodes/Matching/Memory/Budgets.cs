@@ -26,7 +26,7 @@ internal sealed class Budgets(long limit)
 
     internal Quota Of(Principal payer) => quotas.TryGetValue(payer, out var quota) ? quota : quotas[payer] = new(payer);
 
-    internal bool HasRoom(Quota quota, WireStatement statement) => quota.Used + Cost(statement) <= Limit;
+    internal bool HasRoom(Quota quota, int recordLength) => quota.Used + Cost(recordLength) <= Limit;
 
     /// <summary>Adds to a principal's usage; a negative amount is a refund.</summary>
     internal void Charge(Quota quota, long bytes) => IsUnderPressure |= IsHigh(quota.Used += bytes);
@@ -41,7 +41,7 @@ internal sealed class Budgets(long limit)
         }
     }
 
-    private bool IsHigh(long usage) => usage > Limit / 4;
+    private bool IsHigh(long usage) => usage > Limit >> 2;
 }
 
 /// <summary>How many bytes are charged to one principal.</summary>

@@ -47,8 +47,8 @@ internal sealed class Collector(NodeCore core)
 
     internal IReadOnlyList<ICollectable> Collectables => collectables;
 
-    /// <summary>Scratch space for a table: the arrivals of its dead statements.</summary>
-    internal List<long> Dead { get; } = [];
+    /// <summary>Scratch space for a table: its dead statements.</summary>
+    internal List<ArrivalOrder.Slot> Dead { get; } = [];
 
     internal void Register(ICollectable collectable) => collectables.Add(collectable);
 
@@ -65,12 +65,17 @@ internal sealed class Collector(NodeCore core)
         }
     }
 
-    internal void NoteHeld(WireStatement statement)
+    internal void NoteHeld(WireStatement statement, bool mayContainRoot)
     {
-        var contentBytes = core.Chunks?.RootsOf(statement) is { Count: > 0 } roots ? roots.Sum(r => r.Id.Length) : 0;
-        var contentUnits = (int)Math.Min(contentBytes / ContentBytesPerUnit, MaxContentUnits);
-        Note(1 + (statement.Record.Length / BytesPerUnit) + contentUnits);
+        NoteHeld(statement.Record.Length);
+        if (mayContainRoot && core.Chunks?.RootsOf(statement) is { Count: > 0 } roots)
+        {
+            Note((int)Math.Min(roots.Sum(root => root.Id.Length) / ContentBytesPerUnit, MaxContentUnits));
+        }
     }
+
+    /// <summary>The same for a statement without Merkle roots.</summary>
+    internal void NoteHeld(int recordLength) => Note(1 + (int)((uint)recordLength / BytesPerUnit));
 
     internal void NoteFiring()
     {
@@ -96,10 +101,7 @@ internal sealed class Collector(NodeCore core)
         hasWorked = false;
         if (isDue || Deadline <= core.Now)
         {
-            collectables.ForEach(collectable => collectable.Sweep());
-            core.Budgets.Reassess();
-            survivors = collectables.Sum(collectable => (long)collectable.Count);
-            (workUntilSweep, Deadline, hasFiredSinceSweep) = (Math.Max(MinWork, survivors), null, false);
+            Sweep();
         }
     }
 
@@ -109,6 +111,14 @@ internal sealed class Collector(NodeCore core)
         (workUntilSweep, survivors, hasWorked, hasFiredSinceSweep) = (0, 0, false, true);
         core.Budgets.Reassess();
         Deadline = collectables.Count > 0 && Collects && core.Budgets.IsUnderPressure ? core.Now : null;
+    }
+
+    private void Sweep()
+    {
+        collectables.ForEach(collectable => collectable.Sweep());
+        core.Budgets.Reassess();
+        survivors = collectables.Sum(collectable => (long)collectable.Count);
+        (workUntilSweep, Deadline, hasFiredSinceSweep) = (Math.Max(MinWork, survivors), null, false);
     }
 
     private void Note(int work)

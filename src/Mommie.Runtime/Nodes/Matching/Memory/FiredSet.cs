@@ -47,9 +47,12 @@ internal sealed class FiredSet<TInstance> : IReadOnlyCollection<TInstance>
     {
         if (!Contains(instance, hash))
         {
-            instances.Add(hash, instance);
+            AddNew(instance, hash);
         }
     }
+
+    /// <summary>Adds an instance that is not in the set.</summary>
+    internal void AddNew(TInstance instance, int hash) => instances.Add(hash, instance);
 
     internal void RemoveWhere(Func<TInstance, bool> condition)
     {

@@ -19,15 +19,15 @@ internal sealed class JoinQuotas(Budgets budgets)
     /// <returns>Whether there is room for it.</returns>
     internal bool TryCharge(Match match)
     {
-        var elements = match.Elements;
-        var account = AccountWithRoom(elements, free);
+        var account = AccountWithRoom(match, 0, free);
         if (account is null && IsFirstOfAnElement(match))
         {
             account = free;
         }
 
-        foreach (var element in elements)
+        for (var i = 0; i < match.ElementCount; i++)
         {
+            var element = match.ElementAt(i);
             if (account is null)
             {
                 element.HasCutJoins = true;
@@ -55,11 +55,12 @@ internal sealed class JoinQuotas(Budgets budgets)
         match.Account = null;
 
         // An element that stays would keep the join alive, and with it the others. Longer lists are cleaned as they grow.
-        foreach (var element in match.Elements)
+        for (var i = 0; i < match.ElementCount; i++)
         {
-            if (element.ChargedJoins.Count == 1)
+            ref var joins = ref match.ElementAt(i).ChargedJoins;
+            if (joins.Count == 1)
             {
-                element.ChargedJoins.Remove(match);
+                joins.Remove(match);
             }
         }
     }
@@ -88,7 +89,7 @@ internal sealed class JoinQuotas(Budgets budgets)
     }
 
     private static bool IsFirstOfAnElement(Match match) =>
-        Array.Exists(match.Elements, element => !HasJoinOf(element, match.Transition));
+        Enumerable.Range(0, match.ElementCount).Any(i => !HasJoinOf(match.ElementAt(i), match.Transition));
 
     private static bool HasJoinOf(MatchElement element, TransitionState transition)
     {
@@ -116,23 +117,24 @@ internal sealed class JoinQuotas(Budgets budgets)
     }
 
     // Any issuer of a group may pay, so a Byzantine member cannot starve a quorum.
-    private Account? AccountWithRoom(ReadOnlySpan<MatchElement> elements, Account account)
+    private Account? AccountWithRoom(Match match, int from, Account account)
     {
-        if (elements.IsEmpty)
+        if (from == match.ElementCount)
         {
             return account.Joins < Capacity(account.Payers) ? account : null;
         }
 
-        var payers = elements[0].PayerCount;
+        var element = match.ElementAt(from);
+        var payers = element.PayerCount;
         for (var i = 0; i < payers; i++)
         {
-            if (AccountWithRoom(elements[1..], Extend(account, elements[0].PayerAt(i))) is { } found)
+            if (AccountWithRoom(match, from + 1, Extend(account, element.PayerAt(i))) is { } found)
             {
                 return found;
             }
         }
 
-        return payers == 0 ? AccountWithRoom(elements[1..], account) : null;
+        return payers == 0 ? AccountWithRoom(match, from + 1, account) : null;
     }
 
     private Account Extend(Account account, Principal payer)

@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Runtime.CompilerServices;
 
 namespace Mommie.Runtime.Nodes.Matching;
 
@@ -6,7 +7,10 @@ namespace Mommie.Runtime.Nodes.Matching;
 internal sealed class ArrivalOrder
 {
     private Slot[] slots = [];
-    private int length;
+
+    // The slots in use are those from start to end. Elements mostly leave at the start, which moves nothing.
+    private int start;
+    private int end;
 
     // The slot after the last one removed. Elements mostly leave in the order in which they came.
     private int cursor;
@@ -14,53 +18,77 @@ internal sealed class ArrivalOrder
     internal int Count { get; private set; }
 
     /// <summary>The elements, with gaps where some were removed. The next change invalidates the span.</summary>
-    internal Span<Slot> Slots => slots.AsSpan(0, length);
+    internal Span<Slot> Slots => slots.AsSpan(start, end - start);
 
     /// <summary>Adds an element that arrived after all others.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void Add(object element, long arrival, int issuer = 0)
     {
-        if (length == slots.Length)
+        if (end == slots.Length)
         {
-            Array.Resize(ref slots, Math.Max(4, 2 * length));
+            MakeRoom();
         }
 
-        slots[length++] = new(element, arrival, issuer);
+        slots[end++] = new(element, arrival, issuer);
         Count++;
     }
 
-    /// <summary>The first slot that is no earlier than an arrival, in time logarithmic in its distance from the last removal.</summary>
-    internal int IndexOf(long arrival) =>
-        cursor < length && slots[cursor].Arrival == arrival ? cursor : Search(arrival);
+    /// <summary>The slots from an arrival on.</summary>
+    internal Span<Slot> Since(long arrival) => slots.AsSpan(Search(arrival)..end);
 
-    internal void Remove(long arrival) => RemoveAt(IndexOf(arrival));
-
-    internal void RemoveAt(int index)
+    /// <summary>Removes the element that arrived at a time, in time logarithmic in its distance from the last removal.</summary>
+    /// <param name="arrival">The time.</param>
+    /// <param name="expected">What the element must be; null if it may be any.</param>
+    /// <returns>The element, even if it is another one and stays; null if there is none.</returns>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal object? Remove(long arrival, object? expected = null)
     {
-        slots[index].Element = null;
-        cursor = index + 1;
-        if (--Count < length / 2)
+        var (all, at) = (slots, cursor);
+        if (at >= end || all[at].Arrival != arrival)
         {
-            Compact();
+            at = Search(arrival);
+            if (at == end || all[at].Arrival != arrival)
+            {
+                return null;
+            }
         }
+
+        var element = all[at].Element;
+        if (element is not null && (expected is null || element == expected))
+        {
+            (all[at].Element, cursor) = (null, at + 1);
+            Count--;
+            if (at == start)
+            {
+                start = at + 1;
+            }
+            else if (2 * Count < end - start)
+            {
+                Compact();
+            }
+        }
+
+        return element;
     }
 
-    internal void Clear() => (slots, length, cursor, Count) = ([], 0, 0, 0);
+    internal void Clear() => (slots, start, end, cursor, Count) = ([], 0, 0, 0, 0);
 
     /// <summary>A live view of the elements, all of which must have the type when it is enumerated.</summary>
     internal IReadOnlyCollection<TElement> As<TElement>()
         where TElement : class => new View<TElement>(this);
 
+    // The first slot that is no earlier than an arrival.
     private int Search(long arrival)
     {
         var (low, high) = (cursor, cursor);
-        for (var step = 1; low > 0 && slots[low - 1].Arrival >= arrival; step *= 2)
+        for (var step = 1; low > start && slots[low - 1].Arrival >= arrival; step *= 2)
         {
-            (low, high) = (Math.Max(0, low - step), low - 1);
+            (low, high) = (Math.Max(start, low - step), low - 1);
         }
 
-        for (var step = 1; high < length && slots[high].Arrival < arrival; step *= 2)
+        for (var step = 1; high < end && slots[high].Arrival < arrival; step *= 2)
         {
-            (low, high) = (high + 1, Math.Min(length, high + step));
+            (low, high) = (high + 1, Math.Min(end, high + step));
         }
 
         while (low < high)
@@ -72,20 +100,32 @@ internal sealed class ArrivalOrder
         return low;
     }
 
+    private void MakeRoom()
+    {
+        if (2 * Count < slots.Length)
+        {
+            Compact();
+        }
+        else
+        {
+            Array.Resize(ref slots, Math.Max(4, 2 * slots.Length));
+        }
+    }
+
     private void Compact()
     {
-        var (kept, keptBeforeCursor) = (0, 0);
-        for (var i = 0; i < length; i++)
+        var (all, kept, keptBeforeCursor) = (slots, 0, 0);
+        for (var i = start; i < end; i++)
         {
-            if (slots[i].Element is not null)
+            if (all[i].Element is not null)
             {
-                slots[kept++] = slots[i];
+                all[kept++] = all[i];
                 keptBeforeCursor += i < cursor ? 1 : 0;
             }
         }
 
-        slots.AsSpan(kept, length - kept).Clear();
-        (length, cursor) = (kept, keptBeforeCursor);
+        all.AsSpan(Math.Max(kept, start)..end).Clear();
+        (start, end, cursor) = (0, kept, keptBeforeCursor);
     }
 
     /// <summary>An element or a gap. For a statement in a <see cref="Tally"/>, the tally and the number of the issuer.</summary>
@@ -107,7 +147,7 @@ internal sealed class ArrivalOrder
 
         public IEnumerator<TElement> GetEnumerator()
         {
-            for (var i = 0; i < order.length; i++)
+            for (var i = order.start; i < order.end; i++)
             {
                 if (order.slots[i].Element is { } element)
                 {

@@ -10,6 +10,10 @@ internal sealed class Envelope(StatementTable table, WireStatement statement, Qu
 {
     private readonly int recordType = statement.RecordType;
 
+    // The sets that patterns see. The node's own constant replaces an equal one: it is in the cache, and compared by pointer.
+    private ValueSet<Principal> patternVerifiers = statement.Verifiers;
+    private Auditors patternAuditors = statement.Auditors;
+
     // The sets that the last successful checks were given.
     private ValueSet<Principal>? knownAuditors;
     private ValueSet<Principal>? knownIssuers;
@@ -36,7 +40,9 @@ internal sealed class Envelope(StatementTable table, WireStatement statement, Qu
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal bool Fits(WireStatement other) =>
-        Issuer == other.Issuer && Verifiers.Equals(other.Verifiers) && Auditors == other.Auditors;
+        Issuer == other.Issuer
+        && (ReferenceEquals(Verifiers, other.Verifiers) || Verifiers.Equals(other.Verifiers))
+        && Auditors == other.Auditors;
 
     internal bool Fits(WireStatement other, Principal? payer) => Fits(other) && quota?.Payer == payer;
 
@@ -48,7 +54,7 @@ internal sealed class Envelope(StatementTable table, WireStatement statement, Qu
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal bool HasAuditors(ValueSet<Principal> auditors) =>
-        ReferenceEquals(auditors, knownAuditors) || Note(Auditors.ContainsAll(auditors), auditors, ref knownAuditors);
+        ReferenceEquals(auditors, knownAuditors) || CheckAuditors(auditors);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal bool HasIssuerIn(ValueSet<Principal> issuers) =>
@@ -56,10 +62,21 @@ internal sealed class Envelope(StatementTable table, WireStatement statement, Qu
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal Said<TRecord> Around<TRecord>(TRecord record)
-        where TRecord : IRecord => new(Issuer, Verifiers, Auditors, record);
+        where TRecord : IRecord => new(Issuer, patternVerifiers, patternAuditors, record);
 
     internal WireStatement Around(ReadOnlyMemory<byte> record, int hash) =>
         new(Issuer, Verifiers, Auditors, recordType, record, hash);
+
+    private bool CheckAuditors(ValueSet<Principal> auditors)
+    {
+        if (!Auditors.IsAnyone && Auditors.Members == auditors)
+        {
+            patternAuditors = auditors;
+            patternVerifiers = Verifiers == auditors ? auditors : patternVerifiers;
+        }
+
+        return Note(Auditors.ContainsAll(auditors), auditors, ref knownAuditors);
+    }
 
     private static bool Note(bool holds, ValueSet<Principal> set, ref ValueSet<Principal>? known)
     {

@@ -7,16 +7,15 @@ namespace Mommie.Runtime.Nodes.Matching;
 /// <typeparam name="TRecord">The type of the records.</typeparam>
 /// <typeparam name="TPart">The part that they agree on.</typeparam>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Group<TRecord, TPart> : MatchElement
+public sealed class Group<TRecord, TPart> : Tally
     where TRecord : class, IRecord
     where TPart : notnull
 {
     private readonly NodeCore core;
 
-    // By issuer, in the order in which the issuers came. Nearly always each has one statement. Unused if there is a tally.
+    // By issuer, in the order in which the issuers came. Nearly always each has one statement. Unused while it is tallied.
     private Issued[]? issuers;
     private int count;
-    private Waits? newIssuers;
 
     internal Group(NodeCore core, TPart part)
     {
@@ -31,7 +30,7 @@ public sealed class Group<TRecord, TPart> : MatchElement
     public bool IsRetired => IsGone;
 
     /// <summary>Changes when an issuer says something more.</summary>
-    public Waits NewIssuers => newIssuers ??= Waits.OfGroup(core);
+    public Waits NewIssuers => IssuerChanges(core);
 
     internal override int PayerCount
     {
@@ -49,13 +48,10 @@ public sealed class Group<TRecord, TPart> : MatchElement
         }
     }
 
-    /// <summary>Its statements, unless they are held one by one.</summary>
-    internal Tally? Tally { get; set; }
-
     /// <summary>Where it is in the hash table of its <see cref="GroupTable{TRecord, TPart}"/>.</summary>
     internal int Entry { get; set; }
 
-    internal int IssuerCount => Tally?.Count ?? count;
+    internal int IssuerCount => IsTallied ? Votes : count;
 
     /// <summary>How many different issuers out of a set said something that satisfies a condition.</summary>
     /// <param name="members">The set.</param>
@@ -121,8 +117,8 @@ public sealed class Group<TRecord, TPart> : MatchElement
         }
 
         var audience = new Audience(members, except, mustVerify, auditors);
-        return Tally is { } tally
-            ? BitOperations.PopCount(tally.Issuers & tally.Voters.Accepted(audience)) >= needed
+        return IsTallied
+            ? BitOperations.PopCount(Issuers & Voters.Accepted(audience)) >= needed
             : HasHeld(needed, audience);
     }
 
@@ -171,8 +167,6 @@ public sealed class Group<TRecord, TPart> : MatchElement
 
     internal override Principal PayerAt(int index) => EnvelopeAt(index).Quota!.Payer;
 
-    internal void NoteArrival() => newIssuers?.Changed();
-
     // Whether its issuer is new to the group.
     internal bool Add(Held<TRecord> statement)
     {
@@ -220,12 +214,12 @@ public sealed class Group<TRecord, TPart> : MatchElement
 
     internal void Retire() => IsGone = true;
 
-    private Envelope EnvelopeAt(int index) => Tally?.EnvelopeAt(index) ?? issuers![index].First.Envelope;
+    private Envelope EnvelopeAt(int index) => IsTallied ? VoterAt(index) : issuers![index].First.Envelope;
 
     private Said<TRecord> FirstAt(int index) =>
-        Tally is { } tally ? tally.EnvelopeAt(index).Around((TRecord)tally.Record) : issuers![index].First.Said;
+        IsTallied ? VoterAt(index).Around((TRecord)Record) : issuers![index].First.Said;
 
-    private Bucket<Held<TRecord>> OthersAt(int index) => Tally is null ? issuers![index].Others : default;
+    private Bucket<Held<TRecord>> OthersAt(int index) => IsTallied ? default : issuers![index].Others;
 
     private bool HasHeld(long needed, in Audience audience)
     {

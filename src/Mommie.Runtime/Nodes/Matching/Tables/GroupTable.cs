@@ -7,9 +7,8 @@ namespace Mommie.Runtime.Nodes.Matching;
 /// <summary>A grouping whose groups can be tallies.</summary>
 internal interface ITallyGroups
 {
-    /// <summary>Makes the group of a new, empty tally.</summary>
-    /// <returns>False if the record has a group already.</returns>
-    bool TryOpen(Tally tally);
+    /// <summary>Makes the empty group of a record; null if it has a group already.</summary>
+    Tally? TryOpen(IRecord record);
 
     /// <summary>The tally has another issuer.</summary>
     void Added(Tally tally);
@@ -37,6 +36,10 @@ public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>, ITallyGr
     private readonly Action expandTallies;
     private readonly ArrivalOrder ordered = new();
     private HashTable<Reference> groups = new();
+
+    // If the first grouping is by the whole record, a statement finds its group by its bytes, and no group needs a hash.
+    // That ends once a statement is outside the chains of its table.
+    private bool isHashed;
     private IIndex<Group<TRecord, TPart>>[] indices = [];
 
     internal GroupTable(NodeCore core, Func<TRecord, TPart> part, bool isFirst, Action expandTallies)
@@ -45,6 +48,7 @@ public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>, ITallyGr
         this.part = part;
         this.isFirst = isFirst;
         this.expandTallies = expandTallies;
+        isHashed = !isFirst || typeof(TPart) != typeof(TRecord);
     }
 
     /// <summary>Called when the first statement of a group has come.</summary>
@@ -52,7 +56,7 @@ public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>, ITallyGr
 
     /// <summary>Every group, ordered like <see cref="StatementTable{TRecord}.All"/>.</summary>
     public IReadOnlyCollection<Group<TRecord, TPart>> All =>
-        core.ReplaysFormat2
+        core.ReplaysFormat2 && isHashed
             ? [.. Enumerable.Range(0, groups.Length).Where(at => groups.IsInUse(at)).Select(GroupAt)]
             : ordered.As<Group<TRecord, TPart>>();
 
@@ -70,13 +74,18 @@ public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>, ITallyGr
 
     void IIndex<Held<TRecord>>.Add(Held<TRecord> statement)
     {
+        if (!isHashed && !statement.IsChained)
+        {
+            HashAll();
+        }
+
         var group = KnownGroup(statement) ?? FindOrMake(statement.Record);
         if (isFirst)
         {
             statement.Group = group;
         }
 
-        if (group.Tally is not null)
+        if (group.IsTallied)
         {
             expandTallies();
         }
@@ -104,33 +113,23 @@ public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>, ITallyGr
         Array.ForEach(indices, index => index.Clear());
     }
 
-    bool ITallyGroups.TryOpen(Tally tally)
+    Tally? ITallyGroups.TryOpen(IRecord record)
     {
-        var group = FindOrMake(Unsafe.As<TRecord>(tally.Record));
-        if (group.IssuerCount > 0)
-        {
-            return false;
-        }
-
-        (group.Tally, tally.Group) = (tally, group);
-        return true;
+        var group = FindOrMake(Unsafe.As<TRecord>(record));
+        return group.IssuerCount == 0 ? group : null;
     }
 
-    void ITallyGroups.Added(Tally tally) => Announce(GroupOf(tally), isNew: tally.Count == 1, isNewIssuer: true);
+    void ITallyGroups.Added(Tally tally) => Announce(GroupOf(tally), isNew: tally.Votes == 1, isNewIssuer: true);
 
-    void ITallyGroups.Emptied(Tally tally)
-    {
-        GroupOf(tally).Tally = null;
-        Close(GroupOf(tally));
-    }
+    void ITallyGroups.Emptied(Tally tally) => Close(GroupOf(tally));
 
     void ITallyGroups.Expand(Tally tally, MatchElement statement)
     {
-        GroupOf(tally).Tally = null;
+        tally.IsTallied = false;
         GroupOf(tally).Add((Held<TRecord>)statement);
     }
 
-    private static Group<TRecord, TPart> GroupOf(Tally tally) => Unsafe.As<Group<TRecord, TPart>>(tally.Group!);
+    private static Group<TRecord, TPart> GroupOf(Tally tally) => Unsafe.As<Group<TRecord, TPart>>(tally);
 
     private Group<TRecord, TPart> GroupAt(int position) => Unsafe.As<Group<TRecord, TPart>>(groups[position].Target);
 
@@ -157,7 +156,11 @@ public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>, ITallyGr
     private void Close(Group<TRecord, TPart> group)
     {
         group.Retire();
-        groups.RemoveAt(group.Entry);
+        if (isHashed)
+        {
+            groups.RemoveAt(group.Entry);
+        }
+
         ordered.Remove(group.Arrival);
         core.JoinQuotas.Refund(group);
         foreach (var index in indices)
@@ -183,9 +186,23 @@ public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>, ITallyGr
         return null;
     }
 
+    private void HashAll()
+    {
+        isHashed = true;
+        foreach (var group in ordered.As<Group<TRecord, TPart>>())
+        {
+            group.Entry = groups.Add(SetParts<TPart>.HashOf(group.Part), new(group));
+        }
+    }
+
     private Group<TRecord, TPart> FindOrMake(TRecord record)
     {
         var key = part(record);
+        if (!isHashed)
+        {
+            return new(core, key);
+        }
+
         if (Find(key, out var hash) is not { } group)
         {
             group = new(core, key);

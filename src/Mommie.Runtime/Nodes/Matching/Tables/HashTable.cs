@@ -12,9 +12,15 @@ internal struct HashTable<TValue>()
 {
     private const int InUse = -1;
 
-    // Linear probing, at most half full. A slot is 0, or the upper bits of a hash above a position + 1.
+    // Up to this size a table is at most a quarter full: a second probe is a mispredicted branch.
+    private const int MaxSparse = 1024;
+
+    // Linear probing, at least half empty. A slot is 0, or the upper bits of a hash above a position + 1.
     private int[] slots = HashTable.NoSlots;
     private Entry[] entries = [];
+
+    // The number of slots less one. Reading it from the array would be a cache miss before that of the slot.
+    private int mask;
 
     // The first free position + 1.
     private int free;
@@ -30,11 +36,11 @@ internal struct HashTable<TValue>()
 
     /// <summary>The positions of the values with a hash, and rarely of others.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal readonly HashTable.Candidates Find(int hash) => new(slots, HashTable.Mix(hash));
+    internal readonly HashTable.Candidates Find(int hash) => new(slots, mask, HashTable.Mix(hash));
 
     /// <summary>Starts loading what <see cref="Find"/> reads.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal readonly void PrefetchSlot(int hash) => Prefetch.At(ref slots[HashTable.Mix(hash) & (slots.Length - 1)]);
+    internal readonly void PrefetchSlot(int hash) => Prefetch.At(ref slots[HashTable.Mix(hash) & mask]);
 
     /// <returns>The position of the value.</returns>
     internal int Add(int hash, TValue value)
@@ -55,7 +61,6 @@ internal struct HashTable<TValue>()
 
     internal void RemoveAt(int position)
     {
-        var mask = slots.Length - 1;
         ref var entry = ref entries[position];
         var gap = entry.Hash & mask;
         while ((slots[gap] & mask) != position + 1)
@@ -96,7 +101,6 @@ internal struct HashTable<TValue>()
 
     private readonly void Enter(int mixed, int position)
     {
-        var mask = slots.Length - 1;
         var at = mixed & mask;
         while (slots[at] != 0)
         {
@@ -115,7 +119,8 @@ internal struct HashTable<TValue>()
     // No position is free.
     private void Rehash()
     {
-        slots = new int[2 * entries.Length];
+        slots = new int[(entries.Length <= MaxSparse ? 4 : 2) * entries.Length];
+        mask = slots.Length - 1;
         for (var position = 0; position < Length; position++)
         {
             Enter(entries[position].Hash, position);
@@ -142,7 +147,7 @@ internal static class HashTable
     internal static int Mix(int hash) => (int)(((uint)hash * 0x9E3779B97F4A7C15UL) >> 32);
 
     /// <summary>Enumerates the positions whose slots agree with a hash.</summary>
-    internal struct Candidates(int[] slots, int mixed)
+    internal struct Candidates(int[] slots, int mask, int mixed)
     {
         private readonly int tag = mixed;
         private int at = mixed;
@@ -154,7 +159,6 @@ internal static class HashTable
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
         public bool MoveNext()
         {
-            var mask = slots.Length - 1;
             while (slots[at++ & mask] is var slot and not 0)
             {
                 if (((slot ^ tag) & ~mask) == 0)

@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.Runtime.CompilerServices;
-using Mommie.Runtime.Wire.Chunks;
 
 namespace Mommie.Runtime.Nodes.Matching;
 
@@ -25,21 +24,17 @@ public sealed class Held<TRecord> : MatchElement, IHeldStatement
     where TRecord : class, IRecord
 {
     // The host pins the content of a Merkle root for as long as this very object lives. Any other statement is made anew.
-    private readonly WireStatement? pinning;
+    private WireStatement? pinning;
     private TRecord? record;
 
-    internal Held(WireStatement wire, TRecord record, Envelope envelope)
-        : this(wire.Record, wire.RecordHash, record, envelope) =>
-        pinning = ChunkStore.MayContainRoot(wire.Record.Span) ? wire : null;
-
-    internal Held(ReadOnlyMemory<byte> bytes, int hash, TRecord record, Envelope envelope) =>
-        (Bytes, Hash, this.record, Envelope) = (bytes, hash, record, envelope);
+    /// <summary>Makes a blank, for <see cref="Fill(WireStatement, TRecord, Matching.Envelope, bool)"/>.</summary>
+    internal Held() { }
 
     /// <summary>The statement as patterns see it.</summary>
     public Said<TRecord> Said
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => new(Envelope.Issuer, Envelope.Verifiers, Envelope.Auditors, Record);
+        get => Envelope.Around(Record);
     }
 
     /// <summary>The statement as it travels.</summary>
@@ -69,12 +64,12 @@ public sealed class Held<TRecord> : MatchElement, IHeldStatement
 
     long IHeldStatement.Arrival => Arrival;
 
-    internal Envelope Envelope { get; }
+    internal Envelope Envelope { get; private set; } = null!;
 
-    internal ReadOnlyMemory<byte> Bytes { get; }
+    internal ReadOnlyMemory<byte> Bytes { get; private set; }
 
     /// <summary>The <see cref="WireStatement.RecordHash"/> of the statement.</summary>
-    internal int Hash { get; }
+    internal int Hash { get; private set; }
 
     /// <summary>Null after <see cref="DropRecord"/>, until the record is read again.</summary>
     internal TRecord? DecodedRecord => record;
@@ -85,6 +80,9 @@ public sealed class Held<TRecord> : MatchElement, IHeldStatement
 
     /// <summary>Where it is in its <see cref="StatementSet{TRecord}"/>.</summary>
     internal int Entry { get; set; } = HashTable.None;
+
+    /// <summary>Whether it is found through the entry of its record, like all others that say the same.</summary>
+    internal bool IsChained => Entry >= 0;
 
     /// <summary>The next statement with the same record.</summary>
     internal Held<TRecord>? Sibling { get; set; }
@@ -106,6 +104,22 @@ public sealed class Held<TRecord> : MatchElement, IHeldStatement
     /// <param name="issuers">The set.</param>
     /// <returns>Whether it is.</returns>
     public bool HasIssuerIn(ValueSet<Principal> issuers) => Envelope.HasIssuerIn(issuers);
+
+    internal Held<TRecord> Fill(WireStatement wire, TRecord record, Envelope envelope, bool mayContainRoot)
+    {
+        if (mayContainRoot)
+        {
+            pinning = wire;
+        }
+
+        return Fill(wire.Record, wire.RecordHash, record, envelope);
+    }
+
+    internal Held<TRecord> Fill(ReadOnlyMemory<byte> bytes, int hash, TRecord record, Envelope envelope)
+    {
+        (Bytes, Hash, this.record, Envelope) = (bytes, hash, record, envelope);
+        return this;
+    }
 
     internal override Principal PayerAt(int index) => Envelope.Quota!.Payer;
 

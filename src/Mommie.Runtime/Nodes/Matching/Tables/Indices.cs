@@ -57,7 +57,7 @@ public sealed class Index<TElement, TKey>(NodeCore core, Func<TElement, TKey> ke
     void IIndex<TElement>.Add(TElement element)
     {
         EnterPending();
-        if (!core.TryValue(key, element, out var value))
+        if (!TryKeyOf(element, out var value))
         {
             Reserve(element, HashTable.None);
             return;
@@ -80,7 +80,7 @@ public sealed class Index<TElement, TKey>(NodeCore core, Func<TElement, TKey> ke
         EnterPending();
         var at =
             Number < IndexPositions.Length ? Unsafe.As<MatchElement>(element).IndexPositions[Number] : HashTable.None;
-        if (at == HashTable.None && core.TryValue(key, element, out var value))
+        if (at == HashTable.None && TryKeyOf(element, out var value))
         {
             at = PositionOf(value, SetParts<TKey>.HashOf(value));
         }
@@ -88,6 +88,20 @@ public sealed class Index<TElement, TKey>(NodeCore core, Func<TElement, TKey> ke
         if (at != HashTable.None && buckets[at].Remove(element))
         {
             buckets.RemoveAt(at);
+        }
+    }
+
+    private bool TryKeyOf(TElement element, out TKey value)
+    {
+        try
+        {
+            value = key(element);
+            return true;
+        }
+        catch (Exception e) when (core.IsMissing(e))
+        {
+            value = default!;
+            return false;
         }
     }
 

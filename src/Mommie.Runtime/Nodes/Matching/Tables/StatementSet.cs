@@ -43,12 +43,14 @@ internal struct StatementSet<TRecord>()
 
     /// <summary>The tally of an entry; null if it has a chain, and for <see cref="NoEntry"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal readonly Tally? TallyOf(int entry) => entry == NoEntry ? null : entries[entry].Target as Tally;
+    internal readonly Tally? TallyOf(int entry) => entry == NoEntry ? null : Tally.Of(entries[entry].Target);
 
     /// <summary>The start of an entry's chain; null if it has a tally, and for <see cref="NoEntry"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal readonly Held<TRecord>? FirstOf(int entry) =>
-        entry == NoEntry || entries[entry].Target is Tally ? null : Unsafe.As<Held<TRecord>>(entries[entry].Target);
+        entry == NoEntry || Tally.Of(entries[entry].Target) is not null
+            ? null
+            : Unsafe.As<Held<TRecord>>(entries[entry].Target);
 
     /// <summary>The equal statement; null if there is none, or if it is in a tally.</summary>
     internal readonly Held<TRecord>? Find(WireStatement statement, int entry)
@@ -90,9 +92,9 @@ internal struct StatementSet<TRecord>()
         }
     }
 
-    internal void Add(Tally tally) => tally.Entry = entries.Add(tally.Hash, new(tally));
+    internal void Add(Tally tally) => tally.RecordEntry = entries.Add(tally.Hash, new(tally));
 
-    internal void Remove(Tally tally) => entries.RemoveAt(tally.Entry);
+    internal void Remove(Tally tally) => entries.RemoveAt(tally.RecordEntry);
 
     /// <summary>Removes a statement.</summary>
     /// <returns>Whether it was in the set.</returns>

@@ -51,11 +51,8 @@ public abstract class StatementTable
 
     internal abstract void TakeOwn(WireStatement statement, IRecord record);
 
-    /// <summary>Carries out a RETIRE of one of the table's statements.</summary>
-    internal abstract void Remove(MatchElement statement);
-
-    /// <summary>The same for the statement that arrived at a time, if it is still held.</summary>
-    internal abstract void Remove(long arrival);
+    /// <summary>Removes what a RETIRE has matched, and tells the host of each statement.</summary>
+    internal abstract void Remove(ReadOnlySpan<ArrivalOrder.Slot> retired, INodeHost host);
 
     internal abstract WireStatement? Find(Statement statement);
 

@@ -1,10 +1,12 @@
+using System.Runtime.CompilerServices;
+
 namespace Mommie.Runtime.Nodes.Matching;
 
 /// <summary>Numbers the issuers in the tallies of one table. Each has one envelope for all its tallied statements.</summary>
 internal sealed class Voters
 {
-    private readonly Principal[] issuers = new Principal[Tally.MaxIssuers];
-    private readonly Envelope[] envelopes = new Envelope[Tally.MaxIssuers];
+    private PerVoter<Principal> issuers;
+    private PerVoter<Envelope> envelopes;
     private int count;
 
     // A quorum asks the same question of each group.
@@ -13,19 +15,10 @@ internal sealed class Voters
 
     internal Envelope this[int number] => envelopes[number];
 
-    /// <summary>The number of an issuer; -1 if it has none.</summary>
-    internal int NumberOf(Principal issuer)
-    {
-        for (var number = 0; number < count; number++)
-        {
-            if (issuers[number] == issuer)
-            {
-                return number;
-            }
-        }
-
-        return -1;
-    }
+    /// <summary>The number of a statement's issuer; -1 if it has none, or another envelope.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal int NumberOf(WireStatement statement) =>
+        NumberOf(statement.Issuer) is var number and >= 0 && envelopes[number].Fits(statement) ? number : -1;
 
     /// <summary>The number of an envelope's issuer; -1 if the issuer has another envelope, or all numbers are taken.</summary>
     internal int Admit(Envelope envelope)
@@ -59,8 +52,14 @@ internal sealed class Voters
         return answer;
     }
 
-    /// <summary>Frees the numbers. No tally may be left.</summary>
-    internal void Clear() => (count, asked) = (0, default);
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private int NumberOf(Principal issuer) => issuer.IndexIn(((ReadOnlySpan<Principal>)issuers)[..count]);
+
+    [InlineArray(Tally.MaxIssuers)]
+    private struct PerVoter<T>
+    {
+        private T first;
+    }
 }
 
 /// <summary>What a pattern asks of the envelope of a statement that is visible to the node.</summary>

@@ -9,6 +9,8 @@ internal sealed class EntryChanges<TKey>
     private readonly Func<ValueMap<TKey, long>>? read;
     private ValueMap<TKey, long>? seen;
     private bool areKnown;
+    private TKey[] keys = new TKey[1];
+    private int count;
 
     /// <summary>Compares the versions of an immutable map.</summary>
     internal EntryChanges(Func<ValueMap<TKey, long>> read) => this.read = read;
@@ -16,7 +18,7 @@ internal sealed class EntryChanges<TKey>
     /// <summary>Is told of each change by a variable.</summary>
     internal EntryChanges(MapVariable<TKey, long> variable) => variable.Watch(this);
 
-    internal List<TKey> Keys { get; } = [];
+    internal ReadOnlySpan<TKey> Keys => new(keys, 0, count);
 
     /// <summary>Brings <see cref="Keys"/> up to date.</summary>
     /// <returns>False if any entry may have changed.</returns>
@@ -37,11 +39,18 @@ internal sealed class EntryChanges<TKey>
     /// <summary>Notes one key. Beyond a limit it is cheaper to examine all.</summary>
     internal void Note(TKey key, int limit)
     {
-        areKnown &= Keys.Count <= limit;
-        if (areKnown)
+        areKnown &= count <= limit;
+        if (!areKnown)
         {
-            Keys.Add(key);
+            return;
         }
+
+        if (count == keys.Length)
+        {
+            Array.Resize(ref keys, 2 * count);
+        }
+
+        keys[count++] = key;
     }
 
     internal void Note<TValue>(ValueMap<TKey, TValue> before, ValueMap<TKey, TValue> after)
@@ -58,7 +67,11 @@ internal sealed class EntryChanges<TKey>
     /// <summary>The threshold has looked.</summary>
     internal void Clear()
     {
-        Keys.Clear();
+        while (count > 0)
+        {
+            keys[--count] = default!;
+        }
+
         areKnown = true;
     }
 

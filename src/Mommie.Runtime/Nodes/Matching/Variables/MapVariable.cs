@@ -114,9 +114,10 @@ public sealed class MapVariable<TKey, TValue>(NodeCore core, Waits changes) : Co
     private void Update(int position, TKey key, TValue value)
     {
         BeginJournal();
+        var before = map.At(position);
         if (!wasAssigned && position < saved.Length)
         {
-            journal.Add((position, map.At(position)));
+            journal.Add((position, before));
         }
 
         var leaf = position >> Trie<TValue>.Bits;
@@ -125,8 +126,17 @@ public sealed class MapVariable<TKey, TValue>(NodeCore core, Waits changes) : Co
             Array.Resize(ref leafEpochs, 2 * (leaf + 1));
         }
 
-        map = map.Update(position, key, value, ownsLeaf: leafEpochs[leaf] == epoch);
-        leafEpochs[leaf] = epoch;
+        var ownsLeaf = leafEpochs[leaf] == epoch;
+        if (ownsLeaf && before.IsSome)
+        {
+            map.Overwrite(position, value);
+        }
+        else
+        {
+            map = map.Update(position, key, value, ownsLeaf);
+            leafEpochs[leaf] = epoch;
+        }
+
         foreach (var watcher in watchers)
         {
             watcher.Note(key, limit: map.Length);

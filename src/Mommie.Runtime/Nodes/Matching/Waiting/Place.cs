@@ -55,7 +55,9 @@ internal readonly struct Place
     {
         if (IsCurrent)
         {
-            core.Consider(isDormant ? core.WaitLists.Recreate(ticket, Statement) : Match);
+            var match = isDormant ? core.WaitLists.Recreate(ticket, Statement) : Match;
+            match.PrefetchElements();
+            core.Consider(match);
         }
     }
 

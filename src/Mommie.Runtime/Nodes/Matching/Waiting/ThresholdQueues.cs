@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace Mommie.Runtime.Nodes.Matching;
@@ -156,7 +157,16 @@ internal sealed class ThresholdQueues(NodeCore core, Func<long, long, bool> hold
     }
 
     /// <summary>Wakes the matches that were taken out.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void WakeTaken()
+    {
+        if (woken.Count > 0)
+        {
+            WakeInOrder();
+        }
+    }
+
+    private void WakeInOrder()
     {
         if (woken.Count > 1 && !core.ReplaysFormat2)
         {
@@ -164,9 +174,9 @@ internal sealed class ThresholdQueues(NodeCore core, Func<long, long, bool> hold
             woken.Sort((a, b) => a.Priority.CompareTo(b.Priority));
         }
 
-        foreach (var (place, _) in woken)
+        foreach (ref readonly var entry in CollectionsMarshal.AsSpan(woken))
         {
-            place.Wake(core);
+            entry.Place.Wake(core);
         }
 
         woken.Clear();

@@ -149,7 +149,7 @@ public sealed class Thresholds<TKey> : Waiting
     private protected override void WakeAll()
     {
         // In old logs several keys are woken in the order of the table.
-        if (entries?.TryCollect() == true && (entries.Keys.Count == 1 || !Core.ReplaysFormat2))
+        if (entries?.TryCollect() == true && (entries.Keys.Length == 1 || !Core.ReplaysFormat2))
         {
             foreach (var key in entries.Keys)
             {

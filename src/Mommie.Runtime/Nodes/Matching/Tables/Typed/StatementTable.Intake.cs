@@ -9,14 +9,20 @@ public sealed partial class StatementTable<TRecord>
 {
     internal override Intake Take(WireStatement statement, bool cited, Principal payer)
     {
-        envelopes.PrefetchOf(statement.Issuer);
-        var entry = statements.EntryOf(statement);
-        var tally = statements.TallyOf(entry);
-        if (tally?.Contains(statement) == true)
+        if (firstGrouping is null)
         {
-            return Intake.Known;
+            envelopes.PrefetchOf(statement.Issuer);
         }
 
+        var entry = statements.EntryOf(statement);
+        var tally = statements.TallyOf(entry);
+        return (tally is null ? null : TryVote(tally, statement, payer))
+            ?? TakeUncounted(statement, cited, payer, entry);
+    }
+
+    private Intake TakeUncounted(WireStatement statement, bool cited, Principal payer, int entry)
+    {
+        var tally = statements.TallyOf(entry);
         if (tally is null && statements.Find(statement, entry) is { } known)
         {
             return TakeAgain(known, cited);
@@ -42,32 +48,37 @@ public sealed partial class StatementTable<TRecord>
             return Intake.NotNeeded;
         }
 
-        var isDeadOnArrival = IsDead(envelope.Around(record));
+        var isDeadOnArrival = IsDead(envelope, record);
         if (isDeadOnArrival && core.Collector.Collects)
         {
             // A host retires what is not needed. That would end the delivery of an own statement that a peer has cited.
             return envelope.Issuer == core.Me ? Intake.Known : Intake.NotNeeded;
         }
 
-        if (!core.Budgets.HasRoom(envelope.Quota!, statement))
+        if (!core.Budgets.HasRoom(envelope.Quota!, statement.Record.Length))
         {
             return Intake.OverBudget;
         }
 
         core.Witness?.Held(core.Me, StatementOf(envelope.Around(record)));
-        if (shared is null && IsSmall(statement))
+        var mayContainRoot = MayContainRoot(statement);
+        if (shared is null && !mayContainRoot && statement.Record.Length <= LongestRemembered)
         {
-            lastDecoded = (statement, record);
+            if (firstGrouping is not null)
+            {
+                (lastStatement, lastRecord) = (statement, record);
+            }
+
             Interned?.Remember(statement.Record, record, ordered.Count);
         }
 
-        Add(statement, record, envelope, entry, wakes: !isDeadOnArrival);
+        Add(statement, record, envelope, entry, mayContainRoot, wakes: !isDeadOnArrival);
         return Intake.Held;
     }
 
     internal override void TakeOwn(WireStatement statement, IRecord record)
     {
-        if (Interned is not null && IsSmall(statement))
+        if (Interned is not null && statement.Record.Length <= LongestRemembered && !MayContainRoot(statement))
         {
             Interned.Remember(statement.Record, record, ordered.Count);
         }
@@ -78,7 +89,7 @@ public sealed partial class StatementTable<TRecord>
         }
 
         var entry = statements.EntryOf(statement);
-        if (statements.TallyOf(entry)?.Contains(statement) == true)
+        if (statements.TallyOf(entry) is { } tally && TryVote(tally, statement, payer: null) is not null)
         {
             return;
         }
@@ -96,7 +107,7 @@ public sealed partial class StatementTable<TRecord>
         var (own, envelope) = ((TRecord)record, envelopes.Of(this, statement, null, core));
         if (!envelope.IsVisible)
         {
-            AddInvisible(new(statement, own, envelope) { IsComputed = true });
+            AddInvisible(Hold(statement, own, envelope, MayContainRoot(statement)));
             return;
         }
 
@@ -105,7 +116,7 @@ public sealed partial class StatementTable<TRecord>
             core.Witness?.Held(core.Me, StatementOf(envelope.Around(own)));
         }
 
-        Add(statement, own, envelope, entry, wakes: !IsDead(envelope.Around(own)));
+        Add(statement, own, envelope, entry, MayContainRoot(statement), wakes: !IsDead(envelope, own));
     }
 
     /// <summary>Decodes the record of a held statement once more.</summary>
@@ -116,8 +127,28 @@ public sealed partial class StatementTable<TRecord>
                 + "the format of an application type must give the same value for the same bytes"
         );
 
-    private static bool IsSmall(WireStatement statement) =>
-        statement.Record.Length <= LongestRemembered && !ChunkStore.MayContainRoot(statement.Record.Span);
+    private static bool MayContainRoot(WireStatement statement) => ChunkStore.MayContainRoot(statement.Record.Span);
+
+    private Held<TRecord> Hold(WireStatement statement, TRecord record, Envelope envelope, bool mayContainRoot)
+    {
+        var held = NewHeld().Fill(statement, record, envelope, mayContainRoot);
+        held.IsComputed = envelope.Quota is null;
+        return held;
+    }
+
+    // Statements outlive the garbage around them. The GC moves a run of adjacent objects at nearly the cost of one.
+    private Held<TRecord> NewHeld()
+    {
+        if (blanks.Count == 0)
+        {
+            for (var i = Math.Min(ordered.Count / 2, MaxBlanks - 1); i >= 0; i--)
+            {
+                blanks.Enqueue(new());
+            }
+        }
+
+        return blanks.Dequeue();
+    }
 
     private Intake TakeAgain(Held<TRecord> known, bool cited)
     {
@@ -142,9 +173,8 @@ public sealed partial class StatementTable<TRecord>
             }
         }
 
-        return
-            lastDecoded is var (last, record) && last.RecordHash == statement.RecordHash && last.HasRecordOf(statement)
-            ? record
+        return lastStatement?.RecordHash == statement.RecordHash && lastStatement.HasRecordOf(statement)
+            ? lastRecord
             : null;
     }
 
@@ -166,12 +196,19 @@ public sealed partial class StatementTable<TRecord>
     }
 
     // A dead statement wakes no match, so that the firing order does not depend on whether it is still held.
-    private void Add(WireStatement statement, TRecord record, Envelope envelope, int entry, bool wakes)
+    private void Add(
+        WireStatement statement,
+        TRecord record,
+        Envelope envelope,
+        int entry,
+        bool mayContainRoot,
+        bool wakes
+    )
     {
-        core.Collector.NoteHeld(statement);
-        if (!TryCount(statement, record, envelope, entry))
+        core.Collector.NoteHeld(statement, mayContainRoot);
+        if (firstGrouping is null || !TryCount(statement, record, envelope, entry, mayContainRoot))
         {
-            Add(new(statement, record, envelope) { IsComputed = envelope.Quota is null }, entry, wakes);
+            Add(Hold(statement, record, envelope, mayContainRoot), entry, wakes);
         }
         else if (wakes)
         {

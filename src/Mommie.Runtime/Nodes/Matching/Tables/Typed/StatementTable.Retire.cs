@@ -16,28 +16,22 @@ public sealed partial class StatementTable<TRecord>
 
     void ICollectable.Sweep()
     {
-        var slots = ordered.Slots;
         var dead = core.Collector.Dead;
-        for (var i = 0; i < slots.Length; i++)
+        for (var at = 0; at < ordered.Slots.Length; at++)
         {
-            PrefetchAhead(slots, i);
-            if (
-                TryRead(slots[i], out var said, out var isRetired)
-                && !AwaitsRetire(said.Issuer, isRetired)
-                && IsDead(said)
-            )
+            try
             {
-                dead.Add(slots[i].Arrival);
+                FindDead(ref at, dead);
+            }
+            catch (Exception e) when (NodeCore.HasNoValue(e))
+            {
+                // An undefined condition does not hold.
             }
         }
 
-        foreach (var arrival in dead)
+        foreach (var slot in dead)
         {
-            var statement = Drop(ordered.IndexOf(arrival));
-            if (statement.Issuer != core.Me)
-            {
-                core.Release(statement);
-            }
+            Drop(slot);
         }
 
         dead.Clear();
@@ -55,13 +49,16 @@ public sealed partial class StatementTable<TRecord>
             return;
         }
 
-        var slots = ordered.Slots;
-        for (var i = 0; i < slots.Length; i++)
+        var retired = core.RetireFrom(this);
+        for (var at = 0; at < ordered.Slots.Length; at++)
         {
-            PrefetchAhead(slots, i);
-            if (TryRead(slots[i], out var said, out var isRetired) && !isRetired && core.Satisfies(condition, said))
+            try
             {
-                RetireAt(slots[i]);
+                RetireFrom(ref at, condition, retired);
+            }
+            catch (Exception e) when (core.IsMissing(e))
+            {
+                // This statement stays; others may go.
             }
         }
 
@@ -120,51 +117,37 @@ public sealed partial class StatementTable<TRecord>
 
     internal override void DropFormat1Filters() => filters = null;
 
-    internal override void Remove(MatchElement statement) => Remove((Held<TRecord>)statement);
-
-    internal override void Remove(long arrival)
+    internal override void Remove(ReadOnlySpan<ArrivalOrder.Slot> retired, INodeHost host)
     {
-        // Two RETIREs of one body may match the same statement, and a PUBLISH between them may have expanded its tally.
-        var index = ordered.IndexOf(arrival);
-        if (
-            index < ordered.Slots.Length
-            && ordered.Slots[index] is { Element: { } element } slot
-            && slot.Arrival == arrival
-        )
+        foreach (var slot in retired)
         {
-            if (element is Tally tally)
+            if (UncountOrFind(slot) is { } held)
             {
-                Uncount(tally, index);
+                Remove(held);
             }
-            else
-            {
-                Remove((Held<TRecord>)element);
-            }
+
+            host.Retire(WireOf(slot));
         }
     }
+
+    private static WireStatement WireOf(ArrivalOrder.Slot slot) =>
+        Tally.Of(slot.Element)?.Wire(slot.Issuer) ?? Unsafe.As<Held<TRecord>>(slot.Element!).Wire;
 
     // A scan visits statements that have long left the processor's cache.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static void PrefetchAhead(Span<ArrivalOrder.Slot> slots, int index)
     {
-        const int Distance = 12;
-        if (index + (2 * Distance) < slots.Length)
+        const int Distance = 8;
+        if (index + Distance < slots.Length)
         {
-            Prefetch.Object(slots[index + (2 * Distance)].Element);
-        }
-
-        if (index + Distance < slots.Length && slots[index + Distance].Element is { } element)
-        {
-            var tally = element as Tally;
-            Prefetch.Object(tally?.Record ?? Unsafe.As<Held<TRecord>>(element).DecodedRecord);
-            Prefetch.Object(tally?.Group);
+            Prefetch.Object(slots[index + Distance].Element);
         }
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static bool TryRead(ArrivalOrder.Slot slot, out Said<TRecord> said, out bool isRetired)
     {
-        if (slot.Element is Tally tally)
+        if (Tally.Of(slot.Element) is { } tally)
         {
             (said, isRetired) = (tally.Voters[slot.Issuer].Around(Unsafe.As<TRecord>(tally.Record)), false);
             return true;
@@ -175,40 +158,74 @@ public sealed partial class StatementTable<TRecord>
         return held is not null;
     }
 
-    private bool IsDead(in Said<TRecord> said) => isDead is not null && core.Collector.IsDead(isDead, said);
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool IsDead(Envelope envelope, TRecord record) =>
+        isDead is not null && core.Collector.IsDead(isDead, envelope.Around(record));
 
     private bool AwaitsRetire(Principal issuer, bool isRetired) => keepsOwn && issuer == core.Me && !isRetired;
 
     private IEnumerable<Held<TRecord>> Unretired() =>
         InArrivalOrder().Where(s => !s.IsRetired).Concat(invisible.Values);
 
-    private void RetireAt(ArrivalOrder.Slot slot)
+    // If a condition throws, `at` is its statement's slot.
+    private void FindDead(ref int at, List<ArrivalOrder.Slot> dead)
     {
-        if (slot.Element is Tally tally)
+        var slots = ordered.Slots;
+        for (var i = at; i < slots.Length; at = ++i)
         {
-            core.Retire(slot.Arrival, tally.Wire(slot.Issuer));
-        }
-        else
-        {
-            var held = Unsafe.As<Held<TRecord>>(slot.Element!);
-            core.Retire(held, held.Wire);
+            PrefetchAhead(slots, i);
+            if (
+                TryRead(slots[i], out var said, out var isRetired)
+                && !AwaitsRetire(said.Issuer, isRetired)
+                && isDead!(said)
+            )
+            {
+                dead.Add(slots[i]);
+            }
         }
     }
 
-    // Removes a dead statement, also from a table that keeps retired ones.
-    private WireStatement Drop(int index)
+    private void RetireFrom(ref int at, Func<Said<TRecord>, bool> condition, List<ArrivalOrder.Slot> retired)
     {
-        var slot = ordered.Slots[index];
-        if (slot.Element is Tally tally)
+        var slots = ordered.Slots;
+        for (var i = at; i < slots.Length; at = ++i)
         {
-            Uncount(tally, index);
-            return tally.Wire(slot.Issuer);
+            PrefetchAhead(slots, i);
+            if (TryRead(slots[i], out var said, out var isRetired) && !isRetired && condition(said))
+            {
+                retired.Add(slots[i]);
+            }
+        }
+    }
+
+    // Removes a statement that is still tallied, and returns one that is held by itself. Since its slot was copied, another
+    // RETIRE may have removed it, or its tally may have been expanded.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private Held<TRecord>? UncountOrFind(ArrivalOrder.Slot slot)
+    {
+        var element = slot.Element;
+        if (Tally.Of(element) is { } tally && (element = ordered.Remove(slot.Arrival, expected: tally)) == tally)
+        {
+            Uncount(tally, slot.Issuer);
+            return null;
         }
 
-        var held = Unsafe.As<Held<TRecord>>(slot.Element!);
-        Remove(held);
-        Evict(held);
-        return held.Wire;
+        return Unsafe.As<Held<TRecord>>(element);
+    }
+
+    // Removes a dead statement, also from a table that keeps retired ones.
+    private void Drop(ArrivalOrder.Slot slot)
+    {
+        if (UncountOrFind(slot) is { } held)
+        {
+            Remove(held);
+            Evict(held);
+        }
+
+        if (WireOf(slot) is var statement && statement.Issuer != core.Me)
+        {
+            core.Release(statement);
+        }
     }
 
     private void RetireAsFormat2(int site, Func<Said<TRecord>, bool> condition, bool isLasting)
@@ -236,7 +253,7 @@ public sealed partial class StatementTable<TRecord>
     {
         if (core.Satisfies(condition, held))
         {
-            core.Retire(held, held.Wire);
+            core.RetireFrom(this).Add(new(held, held.Arrival, issuer: 0));
         }
     }
 

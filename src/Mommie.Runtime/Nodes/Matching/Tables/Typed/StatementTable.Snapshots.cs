@@ -5,10 +5,18 @@ namespace Mommie.Runtime.Nodes.Matching;
 // Loading and rebuilding the table.
 public sealed partial class StatementTable<TRecord>
 {
-    internal override IHeldStatement? Load(WireStatement statement, Principal? payer, bool isRetired) =>
-        Decode(statement, isStored: true) is { } record
-            ? new Held<TRecord>(statement, record, envelopes.Of(this, statement, payer, core)) { IsRetired = isRetired }
-            : null;
+    internal override IHeldStatement? Load(WireStatement statement, Principal? payer, bool isRetired)
+    {
+        if (Decode(statement, isStored: true) is not { } record)
+        {
+            return null;
+        }
+
+        var held = NewHeld()
+            .Fill(statement, record, envelopes.Of(this, statement, payer, core), MayContainRoot(statement));
+        held.IsRetired = isRetired;
+        return held;
+    }
 
     internal override void Normalise(IHeldStatement statement, Normaliser normaliser)
     {
@@ -35,7 +43,7 @@ public sealed partial class StatementTable<TRecord>
         if (held.Envelope.IsVisible)
         {
             var wire = held.Wire;
-            core.Collector.NoteHeld(wire);
+            core.Collector.NoteHeld(wire, held.MayContainRoot);
             Add(held, statements.EntryOf(wire), wakes: true);
         }
         else

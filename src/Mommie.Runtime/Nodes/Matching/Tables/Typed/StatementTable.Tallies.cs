@@ -1,4 +1,4 @@
-using Mommie.Runtime.Wire.Chunks;
+using System.Runtime.CompilerServices;
 
 namespace Mommie.Runtime.Nodes.Matching;
 
@@ -27,10 +27,10 @@ public sealed partial class StatementTable<TRecord>
         && !core.HoldsOneByOne;
 
     // False if the statement has to be held by itself. Its record then has no tally.
-    private bool TryCount(WireStatement statement, TRecord record, Envelope envelope, int entry)
+    private bool TryCount(WireStatement statement, TRecord record, Envelope envelope, int entry, bool mayContainRoot)
     {
         var tally = statements.TallyOf(entry);
-        if (tally is null && (entry != StatementSet<TRecord>.NoEntry || firstGrouping is null))
+        if (tally is null && entry != StatementSet<TRecord>.NoEntry)
         {
             return false;
         }
@@ -42,53 +42,103 @@ public sealed partial class StatementTable<TRecord>
             return false;
         }
 
-        if ((tally ?? Open(statement, record)) is not { } open)
+        if ((tally ?? (mayContainRoot ? null : Open(statement, record))) is not { } open)
         {
             return false;
         }
 
-        var arrival = core.NextArrival();
-        talliedSince = Math.Min(talliedSince, arrival);
-        open.Add(issuer);
-        ordered.Add(open, arrival, issuer);
-        Charge(envelope, Budgets.Cost(statement));
-        firstGrouping!.Added(open);
+        CountIn(open, issuer, envelope);
         return true;
     }
 
-    private Tally? Open(WireStatement statement, TRecord record)
+    // The usual vote has a tallied record, and an envelope that has passed all checks before. Null if it is unusual.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private Intake? TryVote(Tally tally, WireStatement statement, Principal? payer)
     {
-        var tally = new Tally(statement, record, voters!);
-        if (ChunkStore.MayContainRoot(statement.Record.Span) || !firstGrouping!.TryOpen(tally))
+        var voter = tally.Voters.NumberOf(statement);
+        if (voter < 0)
         {
             return null;
         }
 
+        if (tally.Has(voter))
+        {
+            return Intake.Known;
+        }
+
+        var envelope = tally.Voters[voter];
+        var isPaid = envelope.Quota is { } quota
+            ? quota.Payer == payer && core.Budgets.HasRoom(quota, tally.Bytes.Length)
+            : payer is null;
+        if (
+            !isPaid
+            || core.Witness is not null
+            || core.ReplaysFormat2
+            || IsDead(envelope, Unsafe.As<TRecord>(tally.Record))
+        )
+        {
+            return null;
+        }
+
+        core.Collector.NoteHeld(tally.Bytes.Length);
+        CountIn(tally, voter, envelope);
+        Changes.Changed();
+        return Intake.Held;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void CountIn(Tally tally, int voter, Envelope envelope)
+    {
+        var arrival = core.NextArrival();
+        talliedSince = Math.Min(talliedSince, arrival);
+        var isFirst = tally.Issuers == 0;
+        tally.AddVote(voter);
+        ordered.Add(tally, arrival, voter);
+        Charge(envelope, Budgets.Cost(tally.Bytes.Length));
+        if (isFirst || tally.IsAwaited || tally.HasCutJoins)
+        {
+            firstGrouping!.Added(tally);
+        }
+    }
+
+    private Tally? Open(WireStatement statement, TRecord record)
+    {
+        if (firstGrouping!.TryOpen(record) is not { } tally)
+        {
+            return null;
+        }
+
+        tally.Open(statement, record, voters!);
         statements.Add(tally);
         return tally;
     }
 
-    private void Uncount(Tally tally, int index)
+    // The statement has left the arrival order.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Uncount(Tally tally, int voter)
     {
-        var issuer = ordered.Slots[index].Issuer;
-        tally.Remove(issuer);
-        ordered.RemoveAt(index);
+        tally.RemoveVote(voter);
         core.WaitLists.NoteRetired(tally.Bytes.Length, mayContainRoot: false);
-        Charge(tally.Voters[issuer], -Budgets.Cost(tally.Bytes.Length));
+        Charge(tally.Voters[voter], -Budgets.Cost(tally.Bytes.Length));
         if (tally.Issuers == 0)
         {
-            statements.Remove(tally);
-            firstGrouping!.Emptied(tally);
+            Close(tally);
         }
+    }
+
+    private void Close(Tally tally)
+    {
+        statements.Remove(tally);
+        firstGrouping!.Emptied(tally);
     }
 
     private void ExpandTallies()
     {
         if (HasTallies)
         {
-            foreach (ref var slot in ordered.Slots[ordered.IndexOf(talliedSince)..])
+            foreach (ref var slot in ordered.Since(talliedSince))
             {
-                if (slot.Element is Tally tally)
+                if (Tally.Of(slot.Element) is { } tally)
                 {
                     slot.Element = Expand(tally, slot.Issuer, slot.Arrival);
                 }
@@ -97,19 +147,16 @@ public sealed partial class StatementTable<TRecord>
             talliedSince = NoTally;
         }
 
-        voters?.Clear();
+        // A pending RETIRE may still read the old numbers.
+        voters = null;
     }
 
     private Held<TRecord> Expand(Tally tally, int issuer, long arrival)
     {
         var envelope = tally.Voters[issuer];
-        var held = new Held<TRecord>(tally.Bytes, tally.Hash, (TRecord)tally.Record, envelope)
-        {
-            Arrival = arrival,
-            Group = tally.Group,
-            IsComputed = envelope.Quota is null,
-        };
-        statements.Add(held, tally.Entry, mayChain: true);
+        var held = NewHeld().Fill(tally.Bytes, tally.Hash, (TRecord)tally.Record, envelope);
+        (held.Arrival, held.Group, held.IsComputed) = (arrival, tally, envelope.Quota is null);
+        statements.Add(held, tally.RecordEntry, mayChain: true);
         firstGrouping!.Expand(tally, held);
         return held;
     }

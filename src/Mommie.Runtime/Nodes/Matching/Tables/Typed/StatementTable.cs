@@ -12,6 +12,7 @@ public sealed partial class StatementTable<TRecord> : StatementTable, ICollectab
 {
     // A longer record is not kept in memory after its statement has gone.
     private const int LongestRemembered = 1024;
+    private const int MaxBlanks = 64;
 
     private readonly ArrivalOrder ordered = new();
 
@@ -24,6 +25,7 @@ public sealed partial class StatementTable<TRecord> : StatementTable, ICollectab
     private readonly Format<TRecord> format;
     private StatementSet<TRecord> statements = new();
     private Envelopes envelopes = new();
+    private Fifo<Held<TRecord>> blanks = new();
     private IIndex<Held<TRecord>>[] followers = [];
     private Dictionary<int, Func<Said<TRecord>, bool>>? filters;
     private Func<Said<TRecord>, bool>? isDead;
@@ -31,7 +33,8 @@ public sealed partial class StatementTable<TRecord> : StatementTable, ICollectab
     private int indexCount;
 
     // The rest of a quorum often arrives just after its first statements were retired.
-    private (WireStatement Statement, TRecord Record)? lastDecoded;
+    private WireStatement? lastStatement;
+    private TRecord? lastRecord;
 
     /// <summary>Makes an empty table.</summary>
     /// <param name="core">The node.</param>
@@ -82,6 +85,8 @@ public sealed partial class StatementTable<TRecord> : StatementTable, ICollectab
     }
 
     int ICollectable.Count => ordered.Count;
+
+    internal int Number => number;
 
     internal override int Count => ordered.Count + invisible.Count;
 
