@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Mommie.Runtime.Nodes;
 using Mommie.Testing;
 using Xunit;
@@ -84,6 +85,31 @@ public sealed class TallyTests
         Assert.Equal(plain.Released, tallying.Released);
         Assert.Equal(plain.Core.SaveSnapshot(), tallying.Core.SaveSnapshot());
         Assert.NotEqual(0, tallied);
+    }
+
+    [Fact]
+    public void A_group_does_not_keep_the_record_of_a_retired_first_vote()
+    {
+        var node = new SingleNode(Program, "n0");
+        var bytes = HearFirstVote(node);
+        node.Core.Deliver(Program.Say("n2", Everybody, "Vote(5, 1)", Everybody), cited: false);
+
+        // The table remembers the record that it decoded last.
+        node.Core.Deliver(Program.Say("n2", Everybody, "Vote(6, 1)", Everybody), cited: false);
+        node.Call("drop(n1, 5)").Retired.Clear();
+        GC.Collect();
+        Assert.Equal(2, node.Core.FindTable(0)!.Count);
+        Assert.False(bytes.IsAlive);
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static WeakReference HearFirstVote(SingleNode node)
+    {
+        var said = Program.Say("n1", Everybody, "Vote(5, 0)", Everybody);
+        var bytes = said.Record.ToArray();
+        node.Core.Deliver(new(said.Issuer, said.Verifiers, said.Auditors, said.RecordType, bytes), cited: false);
+        Assert.True(node.Core.FindTable(0)!.HasTallies);
+        return new(bytes);
     }
 
     private static Func<NodeCore, string> Input(Random random, int from, int voters, bool cites)

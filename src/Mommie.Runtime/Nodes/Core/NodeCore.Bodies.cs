@@ -13,6 +13,9 @@ public abstract partial class NodeCore
     /// <summary>Whether the firing that is under way takes a call.</summary>
     internal bool TakesCall { get; set; }
 
+    /// <summary>Whether a RETIRE or a sweep has listed statements that it has yet to remove.</summary>
+    internal bool HasPendingRemovals => effects.HasRetirements || Collector.Dead.Count > 0;
+
     /// <summary>How the bodies of a node choose: CHOOSE takes the one member that satisfies its condition.</summary>
     public Choices Choices { get; } = Choices.Only;
 

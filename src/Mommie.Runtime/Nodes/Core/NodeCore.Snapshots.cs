@@ -89,6 +89,8 @@ public abstract partial class NodeCore
         return state?.Outputs.Read(ref reader);
     }
 
+    internal StatementTable? FindTable(int recordType) => TableOf(recordType);
+
     internal void Resume(TimeSpan now, NodeCounters counters)
     {
         (Now, isInitialised) = (now, true);

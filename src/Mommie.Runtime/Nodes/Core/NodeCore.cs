@@ -19,7 +19,6 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
 
     private readonly Dictionary<Type, StatementTable> tables = [];
     private readonly WireWriter writer;
-    private StatementTable?[] numbered = [];
     private IReadOnlyDictionary<string, TimeSpan> durations;
     private (string? Name, TimeSpan Length) lastDuration;
     private long arrivals;
@@ -133,7 +132,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     public Intake Deliver(WireStatement statement, bool cited)
     {
         ArgumentNullException.ThrowIfNull(statement);
-        var intake = FindTable(statement.RecordType)?.Take(statement, cited, statement.Issuer) ?? Intake.NotNeeded;
+        var intake = TableOf(statement.RecordType)?.Take(statement, cited, statement.Issuer) ?? Intake.NotNeeded;
         return Promises?.Observe(statement, intake) ?? intake;
     }
 
@@ -142,7 +141,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     {
         ArgumentNullException.ThrowIfNull(statement);
         var payer = ReplaysFormat2 ? statement.Issuer : citer;
-        var intake = FindTable(statement.RecordType)?.Take(statement, cited: true, payer) ?? Intake.NotNeeded;
+        var intake = TableOf(statement.RecordType)?.Take(statement, cited: true, payer) ?? Intake.NotNeeded;
         return Promises?.Observe(statement, intake) ?? intake;
     }
 
@@ -168,7 +167,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     public ReadOnlyMemory<byte> Field(WireStatement statement, int field)
     {
         ArgumentNullException.ThrowIfNull(statement);
-        return FindTable(statement.RecordType)?.Field(statement.Record, field) ?? default;
+        return TableOf(statement.RecordType)?.Field(statement.Record, field) ?? default;
     }
 
     /// <inheritdoc/>
@@ -181,11 +180,11 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     object? IInternedRecords.FindAtStart(int recordType, ReadOnlySpan<byte> bytes, out int length)
     {
         length = 0;
-        return FindTable(recordType)?.Interned?.FindAtStart(bytes, out length);
+        return TableOf(recordType)?.Interned?.FindAtStart(bytes, out length);
     }
 
     ReadOnlySpan<byte> IInternedRecords.EncodingOf(int recordType, object record) =>
-        FindTable(recordType)?.Interned is { } interned ? interned.EncodingOf(record) : default;
+        TableOf(recordType)?.Interned is { } interned ? interned.EncodingOf(record) : default;
 
     internal bool Satisfies<TRecord>(Func<Said<TRecord>, bool> condition, Held<TRecord> held)
         where TRecord : class, IRecord => Satisfies(condition, held.Said);
@@ -236,9 +235,6 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
         where TRecord : class, IRecord =>
         tables.TryGetValue(typeof(TRecord), out var table) ? (StatementTable<TRecord>)table : null;
 
-    internal StatementTable? FindTable(int recordType) =>
-        (uint)recordType < (uint)numbered.Length ? numbered[recordType] : null;
-
     internal void Release(WireStatement statement) => effects.Release(statement);
 
     internal void IsCut() => cuts++;
@@ -277,8 +273,6 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     {
         ArgumentNullException.ThrowIfNull(table);
         tables.Add(typeof(TRecord), table);
-        Array.Resize(ref numbered, Math.Max(numbered.Length, table.Number + 1));
-        numbered[table.Number] = table;
         return table;
     }
 

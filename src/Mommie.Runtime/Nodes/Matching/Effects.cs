@@ -27,6 +27,8 @@ internal sealed class Effects(NodeCore core, INodeHost host)
     /// <summary>What was emitted, where somebody watches.</summary>
     internal List<NodeCall>? Outputs { get; private set; }
 
+    internal bool HasRetirements => retired.Count > 0;
+
     internal void Begin(bool isWatched)
     {
         // Anything is left only if a body was undone, or a host threw.

@@ -228,23 +228,6 @@ public abstract class Match<TInstance> : Match
         return isChosen;
     }
 
-    private void SearchDelayed()
-    {
-        isLooking = false;
-        try
-        {
-            Search();
-        }
-        finally
-        {
-            // A search that has found what fires now leaves out the rest: the match is looked at again after the firing.
-            if (!isChosen && !(isLooking && delays!.End()))
-            {
-                delays = null;
-            }
-        }
-    }
-
     internal override void SkipChosen() => (State.Skipped ??= []).Add(State.Chosen!);
 
     internal override void HasFired()
@@ -309,9 +292,28 @@ public abstract class Match<TInstance> : Match
     /// <summary>Says that an instance is enabled.</summary>
     /// <param name="instance">The instance.</param>
     /// <returns>Whether it fires now, so that nothing else has to be looked for.</returns>
-    protected bool Choose(TInstance instance)
+    protected bool Choose(TInstance instance) =>
+        (isUnfired || !IsFired(instance)) && (!IsDelayed || IsDue(instance)) && TryPick(instance);
+
+    /// <summary>How long the instance that is being chosen must have been enabled without interruption.</summary>
+    /// <returns>The time.</returns>
+    protected virtual TimeSpan Delay() => TimeSpan.Zero;
+
+    private void SearchDelayed()
     {
-        return (isUnfired || !IsFired(instance)) && (!IsDelayed || IsDue(instance)) && TryPick(instance);
+        isLooking = false;
+        try
+        {
+            Search();
+        }
+        finally
+        {
+            // A search that has found what fires now leaves out the rest: the match is looked at again after the firing.
+            if (!isChosen && !(isLooking && delays!.End()))
+            {
+                delays = null;
+            }
+        }
     }
 
     // Starts the delay of an enabled instance, unless it is running.
@@ -342,10 +344,6 @@ public abstract class Match<TInstance> : Match
 
         return State.Core.MayFire;
     }
-
-    /// <summary>How long the instance that is being chosen must have been enabled without interruption.</summary>
-    /// <returns>The time.</returns>
-    protected virtual TimeSpan Delay() => TimeSpan.Zero;
 
     private TimeSpan Deadline(TInstance instance)
     {

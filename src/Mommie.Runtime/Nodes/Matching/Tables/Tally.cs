@@ -51,6 +51,9 @@ public abstract class Tally : MatchElement
     internal void Open(WireStatement statement, IRecord record, Voters voters) =>
         (IsTallied, Record, Bytes, Hash, Voters) = (true, record, statement.Record, statement.RecordHash, voters);
 
+    /// <summary>Lets go of the record, once its statements are held one by one and no pending removal refers to the tally.</summary>
+    internal void DropTalliedRecord() => (Record, Bytes) = (null!, default);
+
     internal void NoteArrival() => newIssuers?.Changed();
 
     internal bool Has(int issuer) => (Issuers >> issuer & 1) != 0;

@@ -136,12 +136,19 @@ public sealed partial class StatementTable<TRecord>
     {
         if (HasTallies)
         {
-            foreach (ref var slot in ordered.Since(talliedSince))
+            var slots = ordered.Since(talliedSince);
+            foreach (ref var slot in slots)
             {
                 if (Tally.Of(slot.Element) is { } tally)
                 {
                     slot.Element = Expand(tally, slot.Issuer, slot.Arrival);
                 }
+            }
+
+            // A group may outlive its first statement, and must not keep that record outside any quota.
+            foreach (var slot in core.HasPendingRemovals ? [] : slots)
+            {
+                Tally.Of(Unsafe.As<Held<TRecord>?>(slot.Element)?.Group)?.DropTalliedRecord();
             }
 
             talliedSince = NoTally;

@@ -86,8 +86,6 @@ public sealed partial class StatementTable<TRecord> : StatementTable, ICollectab
 
     int ICollectable.Count => ordered.Count;
 
-    internal int Number => number;
-
     internal override int Count => ordered.Count + invisible.Count;
 
     internal override IEnumerable<IHeldStatement> Entries => InArrivalOrder().Concat(invisible.Values);
