@@ -101,12 +101,18 @@ type Exercise(program: Program, properties: Property list) =
 
     /// Lets a compiler tell what it evaluates; before the properties are compiled.
     member _.Watch(compiler: Compiler) =
+        let earlier = compiler.Observe
+
         compiler.Observe <-
             fun e ->
                 match whenTrue.TryGetValue e, whenever.TryGetValue e with
-                | (false, _), (false, _) -> None
+                | (false, _), (false, _) -> earlier e
                 | (isLeft, condition), (isPart, members) ->
+                    let also = earlier e
+
                     Some(fun value ->
+                        also |> Option.iter (fun see -> see value)
+
                         if isPart then
                             for m in members do
                                 m.Met <- true

@@ -266,10 +266,10 @@ let private negativeBounds (started: Started) : Diagnostic list =
             // Reported where the bound is used.
             None)
 
-/// Makes the world of a plan: constants, integers, LIES. Errors say what has no value.
-let start (plan: Plan) : Result<Started, Diagnostic list> =
+/// As `start`, with a `Compiler.Observe` that also sees the MODEL's own expressions.
+let startObserved (observe: Expr -> (Value -> unit) option) (plan: Plan) : Result<Started, Diagnostic list> =
     let world = World.make plan
-    let compiler = Compiler world
+    let compiler = Compiler(world, Observe = observe)
     Matching.install compiler
     let liar = Universe.Liar world
 
@@ -308,6 +308,9 @@ let start (plan: Plan) : Result<Started, Diagnostic list> =
             | errors -> Error errors
         with NoValue(span, message) ->
             Error [ Diagnostic.error "MOM4003" span message ]
+
+/// Makes the world of a plan: constants, integers, LIES. Errors say what has no value.
+let start (plan: Plan) : Result<Started, Diagnostic list> = startObserved (fun _ -> None) plan
 
 /// The assumptions that are false in this MODEL, or have no value.
 let assumptions (started: Started) : Diagnostic list =

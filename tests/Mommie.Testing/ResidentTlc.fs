@@ -1,5 +1,5 @@
 /// Many runs of TLC in one JVM (ResidentTlc.java). A small module then takes less than half the CPU time.
-module Mommie.Checking.Tests.ResidentTlc
+module Mommie.Testing.ResidentTlc
 
 open System
 open System.Diagnostics
@@ -25,7 +25,7 @@ let private start (tools: Tools.Tools) (directory: string) : Process =
             "-Duser.language=en"
             "-Duser.country=US"
             $"-Djava.io.tmpdir={directory}"
-            Path.Combine(TlaEmission.root, "tests", "Mommie.Checking.Tests", "Tlc", "ResidentTlc.java")
+            Path.Combine(AppContext.BaseDirectory, "ResidentTlc.java")
             tools.Jar
         ]
 

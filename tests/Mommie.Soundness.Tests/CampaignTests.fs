@@ -1,0 +1,57 @@
+/// The campaigns of each tier. MOMMIE_SEEDS=FIRST:COUNT runs COUNT programs from the seed FIRST instead.
+module Mommie.Soundness.Tests.CampaignTests
+
+open System
+open Expecto
+open Mommie.Proof
+open Mommie.Checking.Tlc
+open Mommie.Testing
+open Mommie.Soundness.Tests.Oracles
+
+let private chosen: (int * int) option =
+    match Environment.GetEnvironmentVariable "MOMMIE_SEEDS" with
+    | null
+    | "" -> None
+    | text ->
+        match text.Split ':' |> Array.map Int32.TryParse with
+        | [| true, first; true, count |] -> Some(first, count)
+        | _ -> failtest $"MOMMIE_SEEDS is {text}; expected FIRST:COUNT"
+
+/// Each pair of construct and position must be evaluated in one of so many programs.
+let private programsPerPair: int = 2_500
+
+let private agree (oracles: Subject.Oracle list) (size: int) : unit =
+    let first, count = defaultArg chosen (1, size)
+    let least = count / programsPerPair
+    let report = Campaign.run oracles (Seq.initInfinite ((+) first)) count
+    Campaign.print least report
+    Expect.isEmpty (String.concat "\n" (Seq.truncate 3 report.Findings)) "disagreements"
+    Expect.isLessThan report.Programs["generated"] (10 + 2 * count) "most programs type-check and are small"
+
+    if chosen.IsNone then
+        Expect.isEmpty (Campaign.uncovered least report) "pairs that were evaluated too seldom"
+
+        for oracle in oracles do
+            Expect.isGreaterThan report.Comparisons[oracle.Name, "agree"] 0 $"{oracle.Name} compared something"
+
+[<Tests>]
+let tests: Test =
+    testList
+        "generated programs"
+        [
+            test "reductions, limits and rewrites keep every verdict" {
+                agree (Safety.oracles @ Liveness.oracles) (Tier.pick 400 50_000)
+            }
+            test "TLC gives the same verdicts and states" {
+                match Tools.find None with
+                | Error diagnostics -> skiptest ("TLC is not here: " + diagnostics.Head.Message)
+                | Ok tools ->
+                    use jvm = new ResidentTlc.Jvm(tools)
+                    agree (Tlc.oracles jvm) (Tier.pick 12 2_400)
+            }
+            test "prove proves nothing that the checker refutes" {
+                match Solver.find Solver.InProcess with
+                | Error reason -> skiptest reason
+                | Ok solver -> agree [ Prover.oracle solver ] (Tier.pick 20 2_000)
+            }
+        ]

@@ -1,0 +1,158 @@
+/// The reachable values of a generated program's probes, by a plain search of the reference semantics.
+module internal Mommie.Soundness.Tests.Exploration
+
+open System.Collections.Generic
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+open Mommie.Core.Semantics.Value
+open Mommie.Core.Semantics.World
+open Mommie.Core.Semantics.View
+open Mommie.Core.Semantics.Evaluate
+open Mommie.Core.Semantics.Firing
+open Mommie.Core.Semantics.Step
+open Mommie.Checking.StateConditions
+
+/// The truth of each probe, as bits.
+type Valuation = int64
+
+/// How a search ended.
+[<RequireQualifiedAccess>]
+type Ending =
+    | Exhausted
+    /// it reached an evaluation error or a failed ASSERT
+    | Failed of Failure
+    | TooManyStates
+    /// a single state or universe takes too much work, so no other search should be tried
+    | TooMuchWork
+
+/// What a search found.
+type Space =
+    {
+        /// each with the length of a shortest run to it
+        Reached: Map<Valuation, int>
+        Ending: Ending
+        /// counted as the checker counts
+        States: int64
+        /// whether BOUND cut off a state
+        IsCut: bool
+    }
+
+/// The probes of a program: the names that they are about, and the conditions.
+let probesOf (program: Program) : (Generator list * Expr list) option =
+    let generator (q: Qualifier) : Generator option =
+        match q with
+        | Generate g -> Some g
+        | _ -> None
+
+    program.Properties
+    |> List.tryPick (fun p ->
+        match p.Formula.Node with
+        | Binary(_,
+                 {
+                     Node = SetComprehension({ Node = SeqLiteral items }, qs)
+                 },
+                 _) when p.Name = "Probes" -> Some(List.choose generator qs, items)
+        | _ -> None)
+
+let private valuations (started: Start.Started) : State -> Valuation seq =
+    let program = started.World.Program
+
+    match program.Properties |> List.tryFind (fun p -> p.Name = "Probes") with
+    | Some {
+               Formula = { Node = Binary(_, probes, _) }
+           } when (probesOf program).IsSome ->
+        let ctx = Start.context started
+        let scope = Scope None
+        let code = started.Compiler.Expr scope probes
+
+        fun state ->
+            ctx.State <- Plain state
+            ctx.Frame <- Array.zeroCreate (max 1 scope.Size)
+
+            (code ctx).Items
+            |> Seq.map (fun row ->
+                Array.foldBack (fun v bits -> 2L * bits + (if isTrue v then 1L else 0L)) row.Items 0L)
+    | _ -> fun _ -> Seq.empty
+
+exception private Ended of Ending
+
+/// Matches and lies that may be tried, and successors that may be made, for each state of the limit.
+let private workPerState: int64 = 40L
+
+let private search (limit: int) (started: Start.Started) (placements: (Value * Value) list) : Space =
+    let world = started.World
+    let machine = Machine started
+    let within = bound started (Start.context started)
+    let valuationsOf = valuations started
+    let reached = Dictionary<Valuation, int>()
+    let seen, counted = HashSet<uint64>(), HashSet<uint64>()
+    let queue = Queue<State * int>()
+    let isCut = ref false
+
+    let reach (depth: int) (state: State) : unit =
+        goOn world
+
+        if seen.Add(fingerprint state) then
+            for valuation in valuationsOf state do
+                reached.TryAdd(valuation, depth) |> ignore
+
+            match within (Plain state) with
+            | Truth.True ->
+                counted.Add(fingerprint (Array.sub state 0 world.Counted)) |> ignore
+                queue.Enqueue((state, depth))
+            | Truth.False -> isCut.Value <- true
+            | Truth.NoValue failure -> raise (Ended(Ending.Failed failure))
+
+            if seen.Count > limit then
+                raise (Ended Ending.TooManyStates)
+
+    let expand (state: State, depth: int) : unit =
+        let visit (_: StepId) (next: State) (failure: Failure option) : unit =
+            match failure with
+            | Some f -> raise (Ended(Ending.Failed f))
+            | None -> reach (depth + 1) next
+
+        machine.Successors(state, Visit visit)
+
+    let run () : bool =
+        Start.initial started placements (Array.copy >> reach 0)
+
+        while queue.Count > 0 do
+            expand (queue.Dequeue())
+
+        true
+
+    world.Left <- workPerState * int64 limit
+
+    let ending =
+        try
+            match truth run with
+            | Truth.NoValue failure -> Ending.Failed failure
+            | _ -> Ending.Exhausted
+        with
+        | Ended ending -> ending
+        | Interrupted
+        | TooLarge _ -> Ending.TooMuchWork
+
+    {
+        Reached = reached |> Seq.map (|KeyValue|) |> Map.ofSeq
+        Ending = ending
+        States = counted.Count
+        IsCut = isCut.Value
+    }
+
+/// Searches up to `limit` states of the program's MODEL. None if the MODEL is ill-formed.
+let explore (observe: Expr -> (Value -> unit) option) (limit: int) (plan: Plan.Plan) : Space option =
+    try
+        match
+            (if plan.Problems.IsEmpty then
+                 Start.startObserved observe plan
+             else
+                 Error [])
+        with
+        | Ok started when (Start.assumptions started).IsEmpty ->
+            Start.placements started |> Result.toOption |> Option.map (search limit started)
+        | _ -> None
+    with
+    | TooLarge _
+    | NoValue _ -> None

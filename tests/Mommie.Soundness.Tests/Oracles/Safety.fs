@@ -1,0 +1,142 @@
+/// Oracles for invariants and errors: reductions on and off, the search engine, limits and rewrites.
+module internal Mommie.Soundness.Tests.Oracles.Safety
+
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+open Mommie.Core.Semantics.Plan
+open Mommie.Checking
+open Mommie.Checking.Result
+open Mommie.Soundness.Tests
+open Mommie.Soundness.Tests.Exploration
+open Mommie.Soundness.Tests.Oracles.Subject
+
+/// Whether everything in the first space is in the second: its error, or else the values of its probes.
+let private isIncluded (name: string, part: Space) (other: string, whole: Space) : Outcome =
+    match part.Ending, whole.Ending with
+    | Ending.Failed failure, Ending.Exhausted -> Outcome.Differs $"{name} fails ({failure.Message}), {other} does not"
+    | Ending.Failed _, Ending.Failed _ -> Outcome.Agrees
+    | _, Ending.Exhausted ->
+        match
+            part.Reached
+            |> Map.tryFindKey (fun bits _ -> not (whole.Reached.ContainsKey bits))
+        with
+        | Some bits -> Outcome.Differs $"{name} reaches the probes %B{bits} (last probe first), {other} does not"
+        | None -> Outcome.Agrees
+    | _ -> Outcome.Skipped
+
+let private areSame (a: string * Space) (b: string * Space) : Outcome =
+    combine [ isIncluded a b; isIncluded b a ]
+
+let private check (reductions: Set<Reduction>) (limit: int) (program: Program) : ModelResult =
+    let model = program.Models.Head
+
+    let invariants = program.Properties |> List.filter _.IsInvariant |> List.map _.Name
+
+    Checker.check
+        { defaults with
+            Reductions = reductions
+            MaxStates = Some limit
+            Memory = Some(1L <<< 30)
+        }
+        program
+        { model with
+            Check = model.Check |> List.filter (fun name -> List.contains name invariants)
+        }
+
+/// The engine's verdicts on the claims, or on the error.
+let private verdicts (reductions: Set<Reduction>) (claims: CloseCalls.Claim list) (subject: Subject) : Outcome =
+    if subject.Space.Ending.IsFailed then
+        expect "the error" false (check reductions variantStates subject.Program).Verdict
+    else
+        claims
+        |> List.map (fun claim ->
+            (check reductions variantStates (CloseCalls.claiming claim.Formula subject.Program)).Verdict
+            |> expect (Show.expr subject.Program claim.Formula) claim.Holds)
+        |> combine
+
+/// One of the subject's claims. Which one varies from program to program.
+let private oneClaim (subject: Subject) : CloseCalls.Claim list =
+    subject.Claims
+    |> List.tryItem (int subject.Space.States % max 1 subject.Claims.Length)
+    |> Option.toList
+
+/// Whether turning the reduction off can change anything.
+let private applies (subject: Subject) (reduction: Reduction) : bool =
+    let program = subject.Program
+
+    match reduction with
+    | Reduction.Lies
+    | Reduction.Placements -> program.Faults |> List.exists _.Kind.IsByzantine
+    | Reduction.Crash -> program.Faults |> List.exists _.Kind.IsCrash
+    | Reduction.Symmetry -> subject.Model.Principals |> List.exists (fun (_, members) -> members.Length > 1)
+    | Reduction.Deliver
+    | Reduction.Refraction
+    | Reduction.Sinks
+    | Reduction.Lazy -> true
+
+let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
+    let engine () : Outcome =
+        verdicts (allReductions - off) (oneClaim subject) subject
+
+    if not (Set.exists (applies subject) off) then
+        Outcome.Skipped
+    elif Set.isEmpty (Set.intersect off stateReductions) then
+        engine ()
+    else
+        let plan = make (stateReductions - off) subject.Program subject.Model
+
+        match explore subject.Recorder.Observe variantStates plan with
+        | None -> Outcome.Skipped
+        | Some space ->
+            match areSame ("the default", subject.Space) ("the unreduced search", space) with
+            | Outcome.Agrees when space.States % 3L = 0L && (space.Ending.IsExhausted || space.Ending.IsFailed) ->
+                combine [ Outcome.Agrees; engine () ]
+            | outcome -> outcome
+
+let private counts (subject: Subject) : Outcome =
+    if subject.Space.Ending.IsFailed then
+        Outcome.Skipped
+    else
+        match (check stateReductions variantStates subject.Program).DistinctStates with
+        | states when states = subject.Space.States -> Outcome.Agrees
+        | states -> Outcome.Differs $"the engine has {states} states, the reference semantics {subject.Space.States}"
+
+let private limited (subject: Subject) : Outcome =
+    subject.Claims
+    |> List.truncate 1
+    |> List.map (fun claim ->
+        let program = CloseCalls.claiming claim.Formula subject.Program
+
+        match (check allReductions (max 1 (int subject.Space.States / 3)) program).Verdict with
+        | Verdict.Undecided _ -> Outcome.Agrees
+        | verdict -> expect "with a limit" claim.Holds verdict)
+    |> combine
+
+let private afterRewrite (rewrite: Rewrites.Rewrite) (subject: Subject) : Outcome =
+    let before = "the program", subject.Space
+
+    rewrite.Apply subject.Program
+    |> Option.bind (fun p -> explore (fun _ -> None) variantStates (make stateReductions p p.Models.Head))
+    |> Option.map (fun space ->
+        let after = "the rewritten program", space
+
+        match rewrite.Effect with
+        | Rewrites.Effect.Same
+        | Rewrites.Effect.SameStates -> areSame before after
+        // A wider MODEL may define what was undefined.
+        | Rewrites.Effect.Wider when subject.Space.Ending.IsFailed -> Outcome.Skipped
+        | Rewrites.Effect.Wider -> isIncluded before after
+        | Rewrites.Effect.Narrower -> isIncluded after before)
+    |> Option.defaultValue Outcome.Skipped
+
+/// The oracles that every program goes through.
+let oracles: Oracle list =
+    [
+        yield oracle 1 "engine: states" counts
+        yield oracle 1 "engine: verdicts" (fun subject -> verdicts allReductions subject.Claims subject)
+        yield oracle 8 "a limit" limited
+        for reduction, name in reductionNames ->
+            oracle (if stateReductions.Contains reduction then 1 else 4) $"{name} off" (without (set [ reduction ]))
+        yield oracle 2 "all off" (without allReductions)
+        for rewrite in Rewrites.all -> oracle rewrite.Period rewrite.Name (afterRewrite rewrite)
+    ]

@@ -1,0 +1,97 @@
+/// A generated program under comparison, and what an oracle reports about it.
+module internal Mommie.Soundness.Tests.Oracles.Subject
+
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+open Mommie.Checking.Result
+open Mommie.Soundness.Tests
+open Mommie.Soundness.Tests.Exploration
+
+/// A program whose state space is small enough to compare.
+type Subject =
+    {
+        Program: Program
+        /// with the state reductions on; exhausted, or ended by an error
+        Space: Space
+        Claims: CloseCalls.Claim list
+        Recorder: Coverage.Recorder
+    }
+
+    /// Its only MODEL.
+    member this.Model: Model = this.Program.Models.Head
+
+    /// Its temporal property, if it has one and no error precedes that.
+    member this.Temporal: Property option =
+        this.Program.Properties
+        |> List.tryFind (fun p -> not p.IsInvariant && this.Space.Ending.IsExhausted)
+
+/// The result of one comparison.
+[<RequireQualifiedAccess>]
+type Outcome =
+    /// a side was undecided, or the comparison does not apply
+    | Skipped
+    | Agrees
+    /// a difference that the manual documents, by its name
+    | Excused of string
+    | Differs of string
+
+/// A named comparison.
+type Oracle =
+    {
+        Name: string
+        /// one program in so many goes through it
+        Period: int
+        Compare: Subject -> Outcome
+    }
+
+/// An oracle for one program in `period`.
+let oracle (period: int) (name: string) (compare: Subject -> Outcome) : Oracle =
+    {
+        Name = name
+        Period = period
+        Compare = compare
+    }
+
+/// The first difference or excuse; otherwise whether anything was compared.
+let combine (outcomes: Outcome seq) : Outcome =
+    let rank (outcome: Outcome) : int =
+        match outcome with
+        | Outcome.Skipped -> 0
+        | Outcome.Agrees -> 1
+        | Outcome.Excused _ -> 2
+        | Outcome.Differs _ -> 3
+
+    outcomes
+    |> Seq.fold (fun a b -> if rank b > rank a then b else a) Outcome.Skipped
+
+/// Compares a verdict with the expected one.
+let expect (what: string) (holds: bool) (verdict: Verdict) : Outcome =
+    match verdict with
+    | Verdict.Undecided _ -> Outcome.Skipped
+    | _ when verdict.IsHolds = holds -> Outcome.Agrees
+    | _ -> Outcome.Differs $"""{what}: expected {(if holds then "holds" else "violated")}, found {verdict}"""
+
+/// The most states of a subject.
+let subjectStates: int = 200
+
+/// The most states of a search that is compared with a subject's.
+let variantStates: int = 400
+
+/// The program as a subject, unless it is ill-formed or too large.
+let ofProgram (program: Program) : Subject option =
+    let recorder = Coverage.Recorder()
+
+    Plan.make Plan.stateReductions program program.Models.Head
+    |> explore recorder.Observe subjectStates
+    |> Option.filter (fun space -> space.States > 0L && (space.Ending.IsExhausted || space.Ending.IsFailed))
+    |> Option.map (fun space ->
+        {
+            Program = program
+            Space = space
+            Claims =
+                if space.Ending.IsExhausted then
+                    CloseCalls.derive program space
+                else
+                    []
+            Recorder = recorder
+        })

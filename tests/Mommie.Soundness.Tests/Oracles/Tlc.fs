@@ -1,0 +1,104 @@
+/// TLC on the emitted TLA+ as an oracle: it shares the checker's plan, but none of its evaluation or search.
+module internal Mommie.Soundness.Tests.Oracles.Tlc
+
+open System
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+open Mommie.Core.Tla
+open Mommie.Checking.Result
+open Mommie.Checking.Tlc
+open Mommie.Testing
+open Mommie.Soundness.Tests
+open Mommie.Soundness.Tests.Oracles.Subject
+
+let private run (jvm: ResidentTlc.Jvm) (emitted: Emit.ModelEmission) : ModelResult option =
+    let options =
+        { Invocation.defaults with
+            Workers = Some 1
+            ContinueAfterViolation = emitted.Plan.Live.IsNone
+            Extra = [ "-noGenerateSpecTE" ]
+        }
+
+    let arguments =
+        Invocation.alone options jvm.Tools "states" None emitted.Root
+        |> List.skipWhile ((<>) "tlc2.TLC")
+        |> List.tail
+
+    jvm.Run(TimeSpan.FromSeconds 4.0, emitted.Files, arguments)
+    |> Option.map (fun (exit, lines) ->
+        let report = Output.empty ()
+        List.iter (Output.Reader(Output.receive report, report.Loose.Add)).Line lines
+        Tlc.conclude emitted report (Some exit))
+
+let private has (code: string) (result: ModelResult) : bool =
+    result.Diagnostics |> List.exists (fun d -> d.Code = code)
+
+let private ask (jvm: ResidentTlc.Jvm) (isLive: bool) (program: Program) (judge: ModelResult -> Outcome) : Outcome =
+    match Emit.emit program [] "T.mommie" with
+    | Error diagnostics -> Outcome.Differs $"not emitted: {diagnostics.Head.Message}"
+    | Ok emitted ->
+        match emitted.Models |> List.tryFind (fun m -> m.Plan.Live.IsSome = isLive) with
+        | None -> Outcome.Excused "a temporal formula that TLA+ cannot express"
+        | Some model ->
+            match run jvm model with
+            | None -> Outcome.Skipped
+            | Some result when has "MOM5205" result -> Outcome.Excused "TLC's cycle starves an instance"
+            | Some({ Verdict = Verdict.Undecided why } as result) ->
+                Outcome.Differs
+                    $"""TLC is undecided: {why}: {result.Diagnostics |> List.map _.Message |> String.concat "; "}"""
+            | Some result -> judge result
+
+let private safety (jvm: ResidentTlc.Jvm) (subject: Subject) : Outcome =
+    let probes =
+        subject.Program.Properties |> List.filter _.IsInvariant |> List.map _.Name
+
+    match subject.Space.Ending, subject.Claims with
+    | Exploration.Ending.Failed failure, _ when failure.Message.Contains "retired" ->
+        Outcome.Excused "only verify checks RETIRE"
+    | Exploration.Ending.Failed _, _ ->
+        let program =
+            { subject.Program with
+                Models = [ { subject.Model with Check = probes } ]
+            }
+
+        ask jvm false program (_.Verdict >> expect "TLC on the error" false)
+    | _, [] -> Outcome.Skipped
+    | _, claims ->
+        let claim = claims[int subject.Space.States % claims.Length]
+        let claimed = CloseCalls.claiming claim.Formula subject.Program
+
+        // With the probes checked too, the states are those of the subject.
+        let program =
+            { claimed with
+                Models =
+                    [
+                        { subject.Model with
+                            Check = "Claim" :: probes
+                        }
+                    ]
+            }
+
+        ask jvm false program (fun result ->
+            if result.DistinctStates <> subject.Space.States then
+                Outcome.Differs
+                    $"TLC has {result.DistinctStates} states, not {subject.Space.States}: %A{result.Violation |> Option.map _.Message}"
+            else
+                expect ("TLC on " + Show.expr program claim.Formula) claim.Holds result.Verdict)
+
+let private liveness (jvm: ResidentTlc.Jvm) (subject: Subject) : Outcome =
+    match Liveness.answerOf subject with
+    | Some answer when not subject.Space.IsCut ->
+        ask jvm true subject.Program (fun result ->
+            if
+                result.Verdict.IsHolds
+                && answer.Verdict.IsHolds
+                && result.DistinctStates <> answer.States
+            then
+                Outcome.Differs $"TLC has {result.DistinctStates} states, not {answer.States}"
+            else
+                expect "TLC on Live" answer.Verdict.IsHolds result.Verdict)
+    | _ -> Outcome.Skipped
+
+/// The oracles that ask TLC.
+let oracles (jvm: ResidentTlc.Jvm) : Oracle list =
+    [ oracle 1 "TLC" (safety jvm); oracle 1 "liveness: TLC" (liveness jvm) ]

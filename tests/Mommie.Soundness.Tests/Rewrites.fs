@@ -1,0 +1,449 @@
+/// Rewrites with a known effect on the verdict. They test what TLC cannot, since it shares the checker's plan.
+module internal Mommie.Soundness.Tests.Rewrites
+
+open Mommie.Core.Text
+open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
+open Mommie.Core.Model.Types
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+open Mommie.Testing.Random
+open Mommie.Testing.Random.Editing
+
+/// What a rewrite does to the runs of a program.
+[<RequireQualifiedAccess>]
+type Effect =
+    /// the same runs, the same fair runs
+    | Same
+    /// the same reachable values of the variables
+    | SameStates
+    /// more runs: an invariant's violation stays
+    | Wider
+    /// fewer runs: what holds goes on holding
+    | Narrower
+
+/// A rewrite of every site that meets its side condition.
+type Rewrite =
+    {
+        Name: string
+        Effect: Effect
+        /// one program in so many goes through it: more often if few programs have a site
+        Period: int
+        /// None if no site qualifies
+        Apply: Program -> Program option
+    }
+
+let private rewrite (period: int) (name: string) (effect: Effect) (change: Program -> Program) : Rewrite =
+    {
+        Name = name
+        Effect = effect
+        Period = period
+        Apply = fun before -> Some(change before) |> Option.filter ((<>) before)
+    }
+
+let private retyped (text: string) : Program =
+    Programs.typed text
+    |> Result.defaultWith (fun error -> failwith $"{error} in\n{text}")
+
+let private truth (node: ExprNode) : Expr = make TBool node
+
+let private conjoin (a: Expr option) (b: Expr) : Expr =
+    a |> Option.fold (fun _ first -> truth (Binary(BinaryOp.And, first, b))) b
+
+let private onModel (change: Model -> Model) (p: Program) : Program =
+    { p with
+        Models = List.map change p.Models
+    }
+
+/// Replaces the ISSUERs that belong to the enclosing pattern, rather than to one inside the expression.
+let rec private replaceIssuer (by: Expr -> Expr) (e: Expr) : Expr =
+    let inner = Rewrite.parts (Rewrite.replacing (replaceIssuer by >> Some)) e
+
+    let restore (before: Qualifier) (after: Qualifier) : Qualifier =
+        match before, after with
+        | FromKnown p, FromKnown q -> FromKnown { q with Where = p.Where }
+        | FromPublished p, FromPublished q -> FromPublished { q with Where = p.Where }
+        | _ -> after
+
+    match e.Node, inner.Node with
+    | Issuer, _ -> by e
+    | Known p, Known q ->
+        { e with
+            Node = Known { q with Where = p.Where }
+        }
+    | Published p, Published q ->
+        { e with
+            Node = Published { q with Where = p.Where }
+        }
+    | SetComprehension(_, ps), SetComprehension(item, qs) ->
+        { e with
+            Node = SetComprehension(item, List.map2 restore ps qs)
+        }
+    | MapComprehension(_, _, ps), MapComprehension(key, item, qs) ->
+        { e with
+            Node = MapComprehension(key, item, List.map2 restore ps qs)
+        }
+    | _ -> inner
+
+let private usesIssuer (e: Expr) : bool =
+    replaceIssuer (fun _ -> truth Nil) e <> e
+
+let private freeNames (e: Expr) : Binder list =
+    let bound = ResizeArray<string>()
+
+    Walk.expr
+        { Walk.nothing with
+            Binder = _.Name >> bound.Add
+        }
+        e
+
+    List.distinct
+        [
+            for inner in Walk.all e do
+                match inner.Node with
+                | Local name when not (bound.Contains name) ->
+                    {
+                        Name = name
+                        Type = inner.Type
+                        Span = Span.none
+                    }
+                | _ -> ()
+        ]
+
+/// No side condition: arguments become LETs, so each is evaluated once, as in a call.
+let private inlineFunctions (p: Program) : Program =
+    let functions = p.Functions @ List.collect (fun (n: Node) -> n.Functions) p.Nodes
+    let copies = ref 0
+
+    let rec expand (e: Expr) : Expr =
+        match e.Node with
+        | CallFunction(name, arguments)
+        | CallNodeFunction(_, name, arguments) ->
+            let f = functions |> List.find (fun f -> f.Name = name)
+            let body = expr { keep with Expr = expand } f.Body
+            copies.Value <- copies.Value + 1
+
+            let rules =
+                Rewrite.renaming (sprintf "%s_%d" >> fun suffixed -> suffixed copies.Value)
+
+            (List.zip f.Parameters arguments, Rewrite.expr rules body)
+            ||> List.foldBack (fun (parameter, argument) inner ->
+                make e.Type (Let(Rewrite.binder rules parameter, argument, inner)))
+        | _ -> e
+
+    program { keep with Expr = expand } p
+
+/// Moves conditions into FUNCTIONs of their NODE. Side condition: no EXTERN READS, and no name whose type cannot be written.
+let private extractFunctions (p: Program) : Program =
+    let inNode (n: Node) : Node =
+        let made = ResizeArray<Function>()
+
+        let extract (e: Expr) : Expr =
+            let issuer = $"issuer{n.Role}{made.Count}"
+            let body = replaceIssuer (fun i -> make i.Type (Local issuer)) e
+            let parameters = freeNames body
+
+            if Walk.exists _.Node.IsCallReads e || parameters |> List.exists _.Type.IsTPart then
+                e
+            else
+                let name = $"extracted{made.Count}"
+
+                made.Add
+                    {
+                        Name = name
+                        Result = TBool
+                        Parameters = parameters
+                        Body = body
+                        Doc = []
+                        Span = Span.none
+                    }
+
+                let argument (b: Binder) : Expr =
+                    make b.Type (if b.Name = issuer then Issuer else Local b.Name)
+
+                truth (CallNodeFunction(n.Role, name, List.map argument parameters))
+
+        let changed =
+            node
+                { keep with
+                    Pattern =
+                        fun q ->
+                            { q with
+                                Where = List.map extract q.Where
+                            }
+                    Transition =
+                        fun t ->
+                            [
+                                { t with
+                                    Where = Option.map extract t.Where
+                                }
+                            ]
+                }
+                n
+
+        { changed with
+            Functions = changed.Functions @ List.ofSeq made
+        }
+
+    { p with
+        Nodes = List.map inNode p.Nodes
+    }
+
+/// In the WHERE of `c S == 1`, ISSUER is `c`. No side condition.
+let private binderForIssuer (q: Pattern) : Pattern =
+    match q.Issuer with
+    | OneOf(b, _) ->
+        { q with
+            Where = q.Where |> List.map (replaceIssuer (fun _ -> make b.Type (Local b.Name)))
+        }
+    | _ -> q
+
+/// Gives each ISSUER a name. No side condition.
+let private nameIssuer (q: Pattern) : Pattern =
+    let name (e: Expr) : Expr =
+        let b: Binder =
+            {
+                Name = $"issuer{e.Span.StartLine}_{e.Span.StartColumn}"
+                Type = TPrincipal
+                Span = Span.none
+            }
+
+        if usesIssuer e then
+            truth (Let(b, make TPrincipal Issuer, replaceIssuer (fun i -> make i.Type (Local b.Name)) e))
+        else
+            e
+
+    { q with Where = List.map name q.Where }
+
+/// `RETIRE p {{ WHERE c; }}` is `IF (c) { RETIRE p; }`. Side condition: `c` uses neither the pattern's names nor ISSUER.
+let private hoistFromRetire (s: Statement) : Statement list =
+    match s.Node with
+    | Retire({ Where = [ c ] } as q) when
+        not (usesIssuer c)
+        && patternBinders q
+           |> List.forall (fun b -> not ((Walk.localNames c).Contains b.Name))
+        ->
+        [
+            { s with
+                Node =
+                    If(
+                        c,
+                        [
+                            { s with
+                                Node = Retire { q with Where = [] }
+                            }
+                        ],
+                        []
+                    )
+            }
+        ]
+    | _ -> [ s ]
+
+/// `WHERE c` is `IF (c)` around the body. Side condition: EVERY, so that no instance is spent, and no pattern, so that
+/// no statement is used.
+let private ifForWhere (t: Transition) : Transition list =
+    match t.Where with
+    | Some c when isPeriodic t && t.When.IsEmpty ->
+        [
+            { t with
+                Where = None
+                Body =
+                    [
+                        {
+                            Node = If(c, t.Body, [])
+                            Span = Span.none
+                        }
+                    ]
+            }
+        ]
+    | _ -> [ t ]
+
+/// `UNLESS p WITHIN d` is `WHERE !KNOWN p AFTER d`. No side condition.
+let private whereForUnless (t: Transition) : Transition list =
+    match t.Unless with
+    | Some q ->
+        [
+            { t with
+                Unless = None
+                Where = Some(conjoin t.Where (truth (Unary(UnaryOp.Not, truth (Known q)))))
+            }
+        ]
+    | None -> [ t ]
+
+/// A pattern that matches no statement of the type.
+let private nothingOf (r: Record) : Pattern =
+    {
+        Issuer = AnyIssuer
+        Verifier = AnyVerifier
+        Auditor = NoAuditor
+        Record = r.Name
+        Binder = None
+        Fields = r.Fields |> List.map (fun _ -> Univalent)
+        Is = []
+        Where = [ truth (BoolLiteral false) ]
+        Span = Span.none
+    }
+
+/// A transition that never fires and tests every record type for absence, so that the node tracks them all.
+let private trackEverything (p: Program) : Program =
+    let absent (r: Record) : Expr =
+        truth (Unary(UnaryOp.Not, truth (Known(nothingOf r))))
+
+    let idle: Transition =
+        {
+            Name = "Idle"
+            Named = true
+            On = None
+            When = []
+            Picks = []
+            Where =
+                p.Records
+                |> List.fold (fun all r -> Some(conjoin all (absent r))) (Some(truth (BoolLiteral false)))
+            Unless = None
+            Delay = None
+            Body = []
+            BodyProgram = None
+            Doc = []
+            Span = Span.none
+        }
+
+    { p with
+        Nodes =
+            [
+                for n in p.Nodes ->
+                    { n with
+                        Transitions = n.Transitions @ [ idle ]
+                    }
+            ]
+    }
+
+/// Citations that match nothing. Side condition: no CITING yet, since new citations replace those of an earlier PUBLISH.
+let private citeNothing (p: Program) : Program =
+    let cite (s: Statement) : Statement list =
+        match s.Node with
+        | PublishStatement q ->
+            [
+                { s with
+                    Node =
+                        PublishStatement
+                            { q with
+                                Citing = List.map (nothingOf >> CitePattern) p.Records
+                            }
+                }
+            ]
+        | _ -> [ s ]
+
+    if (Source.print p).Contains "CITING" then
+        p
+    else
+        program { keep with Statement = cite } p
+
+/// An invariant that is always true, and reads CORRECT, every variable and every record type. No side condition.
+let private checkEverything (p: Program) : Program =
+    [
+        for n in p.Nodes do
+            let set = (p.Roles |> List.find (fun r -> r.Name = n.Role)).Set
+
+            for v in n.Variables do
+                $"(FORALL n IN CORRECT({set}) : n.{v.Name} == n.{v.Name})"
+        for r in p.Records do
+            $"(TRUE || (PUBLISHED [_, _, _] {r.Name}))"
+    ]
+    |> String.concat " && "
+    |> sprintf "%s\nINVARIANT Irrelevant : %s" (Source.print p)
+    |> retyped
+
+let private number (n: int64) : Expr = make TInt (IntLiteral n)
+
+let private widerInts (m: Model) : Model =
+    { m with
+        Ints = make (TSet TInt) (Binary(BinaryOp.Union, m.Ints, make (TSet TInt) (SetLiteral [ number 0L; number 2L ])))
+    }
+
+/// Fixes the result of each EXTERN that returns Bool. Side condition: no opaque results, which depend on the history of calls.
+let private defineExterns (answer: bool) (p: Program) : Program =
+    let define (m: Model) : Model =
+        let added: ExternDefinition list =
+            [
+                for e in p.Externs do
+                    if e.Result = Some TBool && m.Externs |> List.forall (fun d -> d.Name <> e.Name) then
+                        {
+                            Name = e.Name
+                            Parameters = e.Parameters
+                            Body = truth (BoolLiteral answer)
+                        }
+            ]
+
+        { m with Externs = m.Externs @ added }
+
+    let plan = Plan.make Set.empty p p.Models.Head
+
+    if
+        plan.Chosen.IsEmpty
+        || p.Externs |> List.exists (fun e -> e.Result |> Option.exists _.IsTOpaque)
+    then
+        p
+    else
+        onModel define p
+
+let private withLies (change: Model -> Model) (p: Program) : Program =
+    if (Plan.make Set.empty p p.Models.Head).Limits.IsEmpty then
+        p
+    else
+        onModel change p
+
+let private hasSequences (p: Program) : bool =
+    p.Records |> List.exists (fun r -> r.Fields |> List.exists _.Type.IsTSeq)
+
+/// All rewrites.
+let all: Rewrite list =
+    [
+        {
+            Name = "PROCEDUREs inlined and extracted"
+            Effect = Effect.Same
+            Period = 12
+            Apply = Source.printWithProcedures >> retyped >> Some
+        }
+        rewrite 2 "FUNCTIONs inlined" Effect.Same inlineFunctions
+        rewrite 3 "FUNCTIONs extracted" Effect.Same extractFunctions
+        rewrite 1 "a binder for ISSUER" Effect.Same (program { keep with Pattern = binderForIssuer })
+        rewrite 1 "a LET for ISSUER" Effect.Same (program { keep with Pattern = nameIssuer })
+        rewrite
+            1
+            "IF for the WHERE of a RETIRE"
+            Effect.Same
+            (program
+                { keep with
+                    Statement = hoistFromRetire
+                })
+        rewrite 1 "IF for WHERE" Effect.SameStates (program { keep with Transition = ifForWhere })
+        rewrite
+            2
+            "WHERE for UNLESS"
+            Effect.Same
+            (program
+                { keep with
+                    Transition = whereForUnless
+                })
+        rewrite 4 "every type tracked" Effect.SameStates trackEverything
+        rewrite 3 "an irrelevant CITING" Effect.Same citeNothing
+        rewrite 8 "an irrelevant CHECK" Effect.SameStates checkEverything
+        rewrite 6 "a wider INT" Effect.Wider (withLies widerInts)
+        rewrite 1 "a wider SEQ" Effect.Wider (fun p ->
+            if hasSequences p then
+                onModel (fun m -> { m with Longest = Some(number 2L) }) p
+            else
+                p)
+        rewrite 3 "no LIES" Effect.Wider (onModel (fun m -> { m with Lies = [] }))
+        rewrite
+            3
+            "no BOUND"
+            Effect.Wider
+            (onModel (fun m ->
+                { m with
+                    Bounds = []
+                    GlobalBounds = []
+                }))
+        rewrite 1 "EXTERNs defined as TRUE" Effect.Narrower (defineExterns true)
+        rewrite 1 "EXTERNs defined as FALSE" Effect.Narrower (defineExterns false)
+    ]

@@ -1,0 +1,393 @@
+/// The constructs of the typed tree, and the positions in which they type-check.
+///
+/// The `of...` functions match the tree exhaustively, and the generator matches their results exhaustively. A new case
+/// of the tree therefore does not compile until it is generated.
+module Mommie.Testing.Random.Constructs
+
+open Microsoft.FSharp.Reflection
+open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model.Tree
+
+/// A form of expression.
+[<RequireQualifiedAccess>]
+type Form =
+    | IntLiteral
+    | StringLiteral
+    | BoolLiteral
+    | Nil
+    | EnumMember
+    | Me
+    | Issuer
+    | NoOne
+    | Anyone
+    | RoleSet
+    | Constant
+    | PrincipalAtom
+    | OpaqueAtom
+    | Local
+    | Variable
+    | NodeVariable
+    | Function
+    | NodeFunction
+    | Pure
+    | Reads
+    | Record
+    | Builtin of Builtin
+    | Unary of UnaryOp
+    | Binary of BinaryOp
+    | Quantified of Quantifier
+    | Choose
+    | Let
+    | IfThenElse
+    | Always
+    | Eventually
+    | Field
+    | TupleItem
+    | MapAt
+    | SeqAt
+    | With
+    | Tuple
+    | SetLiteral
+    | SetComprehension
+    | SeqLiteral
+    | MapLiteral
+    | MapComprehension
+    | Known
+    | Published
+    | FromKnown
+    | FromPublished
+
+/// A form of issuer slot.
+[<RequireQualifiedAccess>]
+type IssuerForm =
+    | Any
+    | Principal
+    | OneOf
+    | AtLeast
+    | BoundAtLeast
+    | Exactly
+    | All
+
+/// A form of auditor slot.
+[<RequireQualifiedAccess>]
+type AuditorForm =
+    | NoOne
+    | Set
+    | Anyone
+
+/// A form of field constraint.
+[<RequireQualifiedAccess>]
+type FieldForm =
+    | Equals
+    | Univalent
+    | Multivalent
+    | BindMap
+    | SameMap
+
+/// A form of statement.
+[<RequireQualifiedAccess>]
+type StatementForm =
+    | Local
+    | LocalExtern
+    | CallExtern
+    | Assign
+    | AssignAt
+    | If
+    | ForEach
+    | Publish
+    | Emit
+    | Assert
+    | Retire
+
+/// A construct of the language.
+[<RequireQualifiedAccess>]
+type Construct =
+    | Expression of Form
+    | Issuer of IssuerForm
+    | Auditor of AuditorForm
+    | Field of FieldForm
+    | Statement of StatementForm
+
+/// A place for constructs. Positions nest: an expression may be in the WHERE of a pattern, in a RETIRE, in a PROCEDURE.
+[<RequireQualifiedAccess>]
+type Position =
+    | InitialValue
+    | Trigger
+    | For
+    | Where
+    | Unless
+    | Init
+    | Body
+    | Procedure
+    | Branch
+    | Loop
+    | Assignment
+    | Condition
+    | LoopSource
+    | ExternArgument
+    | Publish
+    | Until
+    | Citing
+    | Retire
+    | Emit
+    | Assert
+    | Function
+    | NodeFunction
+    | Invariant
+    | Temporal
+    | NodeBound
+    | GlobalBound
+    | Lies
+    | ExternDefinition
+    | Assume
+    | Known
+    | Published
+    | IssuerSlot
+    | QuorumSize
+    | AuditorSlot
+    | FieldConstraint
+    | WholeRecord
+    | PatternWhere
+
+/// The forms of an expression: its own, and those of its qualifiers.
+let ofExpr (e: Expr) : Form list =
+    let ofQualifier (q: Qualifier) : Form option =
+        match q with
+        | FromKnown _ -> Some Form.FromKnown
+        | FromPublished _ -> Some Form.FromPublished
+        | Generate _
+        | Condition _ -> None
+
+    match e.Node with
+    | IntLiteral _ -> [ Form.IntLiteral ]
+    | StringLiteral _ -> [ Form.StringLiteral ]
+    | BoolLiteral _ -> [ Form.BoolLiteral ]
+    | Nil -> [ Form.Nil ]
+    | EnumMember _ -> [ Form.EnumMember ]
+    | Me -> [ Form.Me ]
+    | Issuer -> [ Form.Issuer ]
+    | NoOneSet -> [ Form.NoOne ]
+    | AnyoneSet -> [ Form.Anyone ]
+    | RoleSet _ -> [ Form.RoleSet ]
+    | Constant _ -> [ Form.Constant ]
+    | PrincipalAtom _ -> [ Form.PrincipalAtom ]
+    | OpaqueAtom _ -> [ Form.OpaqueAtom ]
+    | Local _ -> [ Form.Local ]
+    | Variable _ -> [ Form.Variable ]
+    | NodeVariable _ -> [ Form.NodeVariable ]
+    | CallFunction _ -> [ Form.Function ]
+    | CallNodeFunction _ -> [ Form.NodeFunction ]
+    | CallPure _ -> [ Form.Pure ]
+    | CallReads _ -> [ Form.Reads ]
+    | MakeRecord _ -> [ Form.Record ]
+    | BuiltinCall(b, _) -> [ Form.Builtin b ]
+    | Unary(op, _) -> [ Form.Unary op ]
+    | Binary(op, _, _) -> [ Form.Binary op ]
+    | Quantified(q, _, _) -> [ Form.Quantified q ]
+    | Choose _ -> [ Form.Choose ]
+    | Let _ -> [ Form.Let ]
+    | IfThenElse _ -> [ Form.IfThenElse ]
+    | Always _ -> [ Form.Always ]
+    | Eventually _ -> [ Form.Eventually ]
+    | LeadsTo _ -> [ Form.Binary BinaryOp.LeadsTo ]
+    | Field _ -> [ Form.Field ]
+    | TupleItem _ -> [ Form.TupleItem ]
+    | MapAt _ -> [ Form.MapAt ]
+    | SeqAt _ -> [ Form.SeqAt ]
+    | With _ -> [ Form.With ]
+    | Tuple _ -> [ Form.Tuple ]
+    | SetLiteral _ -> [ Form.SetLiteral ]
+    | SetComprehension(_, qs) -> Form.SetComprehension :: List.choose ofQualifier qs
+    | SeqLiteral _ -> [ Form.SeqLiteral ]
+    | MapLiteral _ -> [ Form.MapLiteral ]
+    | MapComprehension(_, _, qs) -> Form.MapComprehension :: List.choose ofQualifier qs
+    | Known _ -> [ Form.Known ]
+    | Published _ -> [ Form.Published ]
+
+/// The forms of a pattern's slots and fields.
+let ofPattern (p: Pattern) : Construct list =
+    let issuer =
+        match p.Issuer with
+        | AnyIssuer -> IssuerForm.Any
+        | ThePrincipal _ -> IssuerForm.Principal
+        | OneOf _ -> IssuerForm.OneOf
+        | AtLeast(None, _, _) -> IssuerForm.AtLeast
+        | AtLeast(Some _, _, _) -> IssuerForm.BoundAtLeast
+        | ExactlyMany _ -> IssuerForm.Exactly
+        | AllOf _ -> IssuerForm.All
+
+    let auditor =
+        match p.Auditor with
+        | NoAuditor -> AuditorForm.NoOne
+        | AllAuditors _ -> AuditorForm.Set
+        | UniversallyAuditable -> AuditorForm.Anyone
+
+    let field (f: FieldConstraint) : Construct =
+        match f with
+        | Equals _ -> Construct.Field FieldForm.Equals
+        | Univalent -> Construct.Field FieldForm.Univalent
+        | Multivalent -> Construct.Field FieldForm.Multivalent
+        | MultivalentBind _ -> Construct.Field FieldForm.BindMap
+        | MultivalentSame _ -> Construct.Field FieldForm.SameMap
+
+    Construct.Issuer issuer :: Construct.Auditor auditor :: List.map field p.Fields
+
+/// The form of a statement.
+let ofStatement (s: Statement) : StatementForm =
+    match s.Node with
+    | LocalValue _ -> StatementForm.Local
+    | LocalExtern _ -> StatementForm.LocalExtern
+    | CallExtern _ -> StatementForm.CallExtern
+    | Assign _ -> StatementForm.Assign
+    | AssignAt _ -> StatementForm.AssignAt
+    | If _ -> StatementForm.If
+    | ForEach _ -> StatementForm.ForEach
+    | PublishStatement _ -> StatementForm.Publish
+    | Emit _ -> StatementForm.Emit
+    | Assert _ -> StatementForm.Assert
+    | Retire _ -> StatementForm.Retire
+
+let rec private valuesOf (t: System.Type) : objnull list =
+    [
+        for case in FSharpType.GetUnionCases t do
+            match case.GetFields() with
+            | [||] -> yield FSharpValue.MakeUnion(case, [||])
+            | fields ->
+                for inner in valuesOf fields[0].PropertyType do
+                    yield FSharpValue.MakeUnion(case, [| inner |])
+    ]
+
+/// Every value of a union whose cases have at most one field, itself such a union.
+let every<'a> () : 'a list =
+    valuesOf typeof<'a> |> List.map unbox<'a>
+
+/// What the type checker allows in a position, besides constants and operators.
+[<RequireQualifiedAccess>]
+type Right =
+    | Me
+    | Variables
+    /// KNOWN and the FUNCTIONs of a NODE
+    | Known
+    | Pure
+    | Reads
+    /// PUBLISHED, HONEST, CORRECT and `p.x`
+    | Global
+    /// the names that a MODEL introduces
+    | Atoms
+
+/// The positions inside a pattern.
+let patternParts: Position list =
+    [
+        Position.IssuerSlot
+        Position.QuorumSize
+        Position.AuditorSlot
+        Position.FieldConstraint
+        Position.WholeRecord
+        Position.PatternWhere
+    ]
+
+/// The positions of statements.
+let blocks: Position list =
+    [
+        Position.Init
+        Position.Body
+        Position.Procedure
+        Position.Branch
+        Position.Loop
+    ]
+
+/// The positions of whole patterns.
+let patternPlaces: Position list =
+    [
+        Position.Trigger
+        Position.Unless
+        Position.Until
+        Position.Citing
+        Position.Retire
+        Position.Known
+        Position.Published
+    ]
+
+/// The rights of a position. Those inside a pattern inherit them from around it.
+let rights (position: Position) : Set<Right> =
+    let guard = set [ Right.Me; Right.Variables; Right.Known; Right.Pure ]
+
+    match position with
+    | Position.InitialValue -> set [ Right.Me; Right.Pure; Right.Reads ]
+    | Position.Trigger
+    | Position.For
+    | Position.Where
+    | Position.Unless
+    | Position.NodeFunction -> guard
+    | Position.Init
+    | Position.Body
+    | Position.Procedure
+    | Position.Branch
+    | Position.Loop
+    | Position.Assignment
+    | Position.Condition
+    | Position.LoopSource
+    | Position.ExternArgument
+    | Position.Publish
+    | Position.Until
+    | Position.Citing
+    | Position.Retire
+    | Position.Emit
+    | Position.Assert
+    | Position.Known -> guard.Add Right.Reads
+    | Position.Function -> set [ Right.Pure ]
+    | Position.Invariant
+    | Position.Temporal -> set [ Right.Pure; Right.Global ]
+    | Position.NodeBound -> set [ Right.Me; Right.Variables; Right.Atoms ]
+    | Position.GlobalBound -> set [ Right.Global; Right.Atoms ]
+    | Position.Lies
+    | Position.ExternDefinition -> set [ Right.Atoms ]
+    | Position.Assume -> Set.empty
+    | Position.Published -> set [ Right.Pure; Right.Global; Right.Atoms ]
+    | Position.IssuerSlot
+    | Position.QuorumSize
+    | Position.AuditorSlot
+    | Position.FieldConstraint
+    | Position.WholeRecord
+    | Position.PatternWhere -> set (every<Right>())
+
+/// Whether an expression with these rights may have the form.
+let permits (granted: Set<Right>) (form: Form) : bool =
+    match form with
+    | Form.Me -> granted.Contains Right.Me
+    | Form.Variable -> granted.Contains Right.Variables
+    | Form.Known
+    | Form.FromKnown
+    | Form.NodeFunction -> granted.Contains Right.Known
+    | Form.Issuer -> granted.Contains Right.Known || granted.Contains Right.Global
+    | Form.Pure -> granted.Contains Right.Pure
+    | Form.Reads -> granted.Contains Right.Reads
+    | Form.NodeVariable
+    | Form.Published
+    | Form.FromPublished
+    | Form.Builtin(Builtin.Honest | Builtin.Correct) -> granted.Contains Right.Global
+    | Form.PrincipalAtom
+    | Form.OpaqueAtom -> granted.Contains Right.Atoms
+    | _ -> true
+
+/// Whether the construct type-checks in the position.
+let isLegal (construct: Construct) (position: Position) : bool =
+    match construct with
+    | Construct.Expression(Form.Always | Form.Eventually | Form.Binary BinaryOp.LeadsTo) -> position.IsTemporal
+    | Construct.Expression Form.Anyone -> position.IsPublish
+    | Construct.Expression Form.NoOne -> position.IsPublish || position.IsAuditorSlot
+    | Construct.Expression form -> permits (rights position) form
+    | Construct.Issuer IssuerForm.All -> position.IsCiting
+    | Construct.Issuer _
+    | Construct.Auditor _
+    | Construct.Field _ -> List.contains position patternPlaces
+    | Construct.Statement _ -> List.contains position blocks
+
+/// All legal pairs of construct and position.
+let pairs: (Construct * Position)[] =
+    [|
+        for construct in every<Construct>() do
+            for position in every<Position>() do
+                if isLegal construct position then
+                    construct, position
+    |]

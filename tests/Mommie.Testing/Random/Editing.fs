@@ -1,0 +1,145 @@
+/// Changes to every part of a typed program.
+module Mommie.Testing.Random.Editing
+
+open Mommie.Core.Text
+open Mommie.Core.Model
+open Mommie.Core.Model.Types
+open Mommie.Core.Model.Tree
+
+/// What to change. Each function is applied after the parts of its argument have been changed.
+type Edit =
+    {
+        Expr: Expr -> Expr
+        Pattern: Pattern -> Pattern
+        Statement: Statement -> Statement list
+        Transition: Transition -> Transition list
+    }
+
+/// Changes nothing.
+let keep: Edit =
+    {
+        Expr = id
+        Pattern = id
+        Statement = List.singleton
+        Transition = List.singleton
+    }
+
+/// An expression without a place in a text.
+let make (t: Type) (node: ExprNode) : Expr =
+    {
+        Node = node
+        Type = t
+        Span = Span.none
+    }
+
+let rec private rules (edit: Edit) : Rewrite.Rules = Rewrite.replacing (expr edit >> Some)
+
+/// Edits an expression, innermost parts first.
+and expr (edit: Edit) (e: Expr) : Expr =
+    let inner = Rewrite.parts (rules edit) e
+
+    let qualifier (q: Qualifier) : Qualifier =
+        match q with
+        | FromKnown p -> FromKnown(edit.Pattern p)
+        | FromPublished p -> FromPublished(edit.Pattern p)
+        | Generate _
+        | Condition _ -> q
+
+    let node =
+        match inner.Node with
+        | Known p -> Known(edit.Pattern p)
+        | Published p -> Published(edit.Pattern p)
+        | SetComprehension(item, qs) -> SetComprehension(item, List.map qualifier qs)
+        | MapComprehension(key, item, qs) -> MapComprehension(key, item, List.map qualifier qs)
+        | other -> other
+
+    edit.Expr { inner with Node = node }
+
+let private pattern (edit: Edit) (p: Pattern) : Pattern =
+    edit.Pattern(Rewrite.pattern (rules edit) p)
+
+let rec private citation (edit: Edit) (c: Citation) : Citation =
+    match c with
+    | CitePattern p -> CitePattern(pattern edit p)
+    | CiteForall(generators, inner) ->
+        CiteForall(List.map (Rewrite.generator (rules edit)) generators, citation edit inner)
+
+let rec private block (edit: Edit) (body: Statement list) : Statement list = List.collect (statement edit) body
+
+and private statement (edit: Edit) (s: Statement) : Statement list =
+    let one = expr edit
+
+    let node =
+        match s.Node with
+        | LocalValue(b, e) -> LocalValue(b, one e)
+        | LocalExtern(b, f, arguments) -> LocalExtern(b, f, List.map one arguments)
+        | CallExtern(f, arguments) -> CallExtern(f, List.map one arguments)
+        | Assign(x, e) -> Assign(x, one e)
+        | AssignAt(x, key, e) -> AssignAt(x, one key, one e)
+        | If(c, a, b) -> If(one c, block edit a, block edit b)
+        | ForEach(b, source, inner) -> ForEach(b, one source, block edit inner)
+        | PublishStatement p ->
+            PublishStatement
+                { p with
+                    Verifiers = one p.Verifiers
+                    Auditors = one p.Auditors
+                    Record = one p.Record
+                    Until = Option.map (pattern edit) p.Until
+                    Citing = List.map (citation edit) p.Citing
+                }
+        | Emit(output, arguments) -> Emit(output, List.map one arguments)
+        | Assert e -> Assert(one e)
+        | Retire p -> Retire(pattern edit p)
+
+    edit.Statement { s with Node = node }
+
+let private transition (edit: Edit) (t: Transition) : Transition list =
+    edit.Transition
+        { t with
+            When = List.map (pattern edit) t.When
+            Picks = List.map (Rewrite.generator (rules edit)) t.Picks
+            Where = Option.map (expr edit) t.Where
+            Unless = Option.map (pattern edit) t.Unless
+            Delay =
+                t.Delay
+                |> Option.map (fun d ->
+                    { d with
+                        Times = Option.map (expr edit) d.Times
+                    })
+            Body = block edit t.Body
+        }
+
+let private func (edit: Edit) (f: Function) : Function = { f with Body = expr edit f.Body }
+
+/// Edits a NODE.
+let node (edit: Edit) (n: Node) : Node =
+    { n with
+        Variables = [ for v in n.Variables -> { v with Initial = expr edit v.Initial } ]
+        Init = Option.map (block edit) n.Init
+        Functions = List.map (func edit) n.Functions
+        Transitions = List.collect (transition edit) n.Transitions
+    }
+
+let private model (edit: Edit) (m: Model) : Model =
+    { m with
+        Bounds = [ for role, e in m.Bounds -> role, expr edit e ]
+        GlobalBounds = List.map (expr edit) m.GlobalBounds
+        Lies =
+            [
+                for l in m.Lies ->
+                    { l with
+                        Conditions = List.map (expr edit) l.Conditions
+                    }
+            ]
+        Externs = [ for d in m.Externs -> { d with Body = expr edit d.Body } ]
+    }
+
+/// Edits a whole program.
+let program (edit: Edit) (p: Program) : Program =
+    { p with
+        Assumptions = List.map (expr edit) p.Assumptions
+        Functions = List.map (func edit) p.Functions
+        Nodes = List.map (node edit) p.Nodes
+        Properties = [ for q in p.Properties -> { q with Formula = expr edit q.Formula } ]
+        Models = List.map (model edit) p.Models
+    }

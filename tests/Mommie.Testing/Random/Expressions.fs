@@ -1,0 +1,698 @@
+/// Random expressions and patterns of a wanted type, as source text.
+module internal Mommie.Testing.Random.Expressions
+
+open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model.Types
+open Mommie.Testing.Random.Constructs
+open Mommie.Testing.Random.Scope
+
+/// A way to write an expression, not yet taken.
+type private Production = (unit -> string) option
+
+/// What a pattern must contain.
+type Wish =
+    {
+        Form: Construct option
+        /// a part, and how to write a condition that it evaluates
+        Part: (Position * (Scope -> string)) option
+    }
+
+/// A pattern without requirements.
+let noWish: Wish = { Form = None; Part = None }
+
+let private forms: Form list = every<Form>()
+
+let private weight (form: Form) : int =
+    match form with
+    | Form.Known -> 36
+    | Form.NodeFunction -> 24
+    | Form.Issuer -> 40
+    | Form.NodeVariable -> 12
+    | Form.Binary BinaryOp.Equal
+    | Form.Unary UnaryOp.Not
+    | Form.Pure -> 10
+    | Form.Local
+    | Form.Variable
+    | Form.Field
+    | Form.Published
+    | Form.Builtin(Builtin.Honest | Builtin.Correct) -> 6
+    | Form.Binary(BinaryOp.And | BinaryOp.Or | BinaryOp.NotEqual | BinaryOp.Union | BinaryOp.Add)
+    | Form.Function
+    | Form.Reads
+    | Form.FromKnown
+    | Form.SetLiteral -> 4
+    | _ -> 1
+
+let private isPrincipal (t: Type) : bool = t.IsTRole || t.IsTPrincipal
+
+let private named (t: Type) (names: Named list) : string list =
+    names |> List.filter (snd >> (=) t) |> List.map fst
+
+let private fields (scope: Scope) (names: Named list) : Named list =
+    [
+        for name, t in names do
+            for field, fieldType in fieldsOf scope.Schema t -> $"{name}.{field}", fieldType
+    ]
+
+let private variables (scope: Scope) : Named list =
+    if scope.May Right.Variables then scope.Variables else []
+
+/// `p.x` for the local names that stand for nodes. The generator binds those to honest principals, and calls them `n...`.
+let private nodeVariables (scope: Scope) : Named list =
+    [
+        for name, t in scope.Locals do
+            for role, declared in scope.Schema.Nodes do
+                if scope.May Right.Global && name.StartsWith 'n' && t = TRole role then
+                    for variable, variableType in declared -> $"{name}.{variable}", variableType
+    ]
+
+/// The names and field selections in scope, repeated by weight.
+let private paths (scope: Scope) : Named list =
+    let issuer = [ for t in Option.toList scope.Issuer -> "ISSUER", t ]
+
+    let me =
+        if scope.May Right.Me then
+            [ "ME", TRole scope.Role ]
+        else
+            []
+
+    let names = scope.Locals @ variables scope @ nodeVariables scope
+    issuer @ issuer @ issuer @ me @ names @ fields scope names
+
+/// A type that the scope can build, most often that of something in scope.
+let someType (scope: Scope) : Type =
+    let choices = scope.Choices
+
+    match paths scope |> List.map snd |> List.filter (canBuild scope) with
+    | inScope when not inScope.IsEmpty && choices.Chance 70 -> choices.Pick inScope
+    | _ -> typeOver choices (List.filter (canBuild scope) scope.Schema.Scalars) 15
+
+let private someRole (scope: Scope) : Type =
+    TRole (scope.Choices.Pick scope.Schema.Roles).Name
+
+let private among (scope: Scope) (texts: string list) : Production =
+    if texts.IsEmpty then
+        None
+    else
+        Some(fun () -> scope.Choices.Pick texts)
+
+let private provided (condition: bool) (write: unit -> string) : Production = if condition then Some write else None
+
+let private isReckless (scope: Scope) : bool =
+    scope.Choices.Chance scope.Choices.Recklessness
+
+let private list (items: string list) : string = String.concat ", " items
+
+/// An expression of exactly this type, at most `depth` levels deep.
+let rec expr (scope: Scope) (t: Type) (depth: int) : string =
+    let choices = scope.Choices
+
+    if depth <= 0 || (not t.IsTBool && choices.Chance 45) then
+        leaf scope t
+    else
+        let options =
+            forms
+            |> List.choose (fun form ->
+                match weight form * choices.Taste form with
+                | 0 -> None
+                | w -> produce scope t (depth - 1) form |> Option.map (fun write -> w, write))
+
+        if options.IsEmpty then
+            leaf scope t
+        else
+            choices.Weighted options ()
+
+/// The same where the context gives the type, so that subtypes and empty literals will do.
+and hinted (scope: Scope) (t: Type) (depth: int) : string =
+    let isEmpty = scope.Choices.Chance 20
+
+    match t with
+    | TSet _ when isEmpty -> "{}"
+    | TSeq _ when isEmpty -> "SEQ{}"
+    | TMap _ when isEmpty -> "MAP{}"
+    | TOption _ when isEmpty -> "NIL"
+    | TPrincipal when isEmpty -> expr scope (someRole scope) depth
+    | _ -> expr scope t depth
+
+and private leaf (scope: Scope) (t: Type) : string =
+    let choices = scope.Choices
+
+    match named t (paths scope) with
+    | [] when t.IsTBool && choices.Chance 60 && not (paths scope).IsEmpty ->
+        let path, other = choices.Pick(paths scope)
+
+        if canBuild scope other then
+            $"""({path} {choices.Pick [ "=="; "!=" ]} {leaf scope other})"""
+        else
+            literal scope t
+    | [] -> literal scope t
+    | found when choices.Chance(if isPrincipal t || t.IsTOpaque then 95 else 65) -> choices.Pick found
+    | _ -> literal scope t
+
+/// A value written without names, as far as the type allows.
+and literal (scope: Scope) (t: Type) : string =
+    let choices = scope.Choices
+
+    match t with
+    | TBool -> choices.Pick [ "TRUE"; "FALSE" ]
+    | TInt -> choices.Pick [ "0"; "0"; "1"; "1"; "2" ]
+    | TString -> choices.Pick [ "\"a\""; "\"a\""; "\"b\""; "\"c\"" ]
+    | TEnum _ -> choices.Pick [ "Red"; "Blue" ]
+    | TRole role ->
+        match named t scope.Schema.Constants with
+        | [] when scope.May Right.Me && scope.Role = role -> "ME"
+        | [] -> $"ORDER({(roleOf scope.Schema role).Set})[0]"
+        | constants -> choices.Pick constants
+    | TPrincipal -> $"""(IF {literal scope TBool} THEN {leaf scope (TRole "Alpha")} ELSE {leaf scope (TRole "Beta")})"""
+    | TOpaque _ when t = token -> "TOKEN"
+    | TOpaque _ -> $"hash({literal scope TBool})"
+    | TRecord name -> record scope name 0
+    | TSet(TRole role) when choices.Chance 80 -> (roleOf scope.Schema role).Set
+    | TSet TPrincipal when choices.Chance 80 -> "(A UNION B)"
+    | TSet inner -> $"{{ {list (several scope inner 0)} }}"
+    | TSeq inner -> $"SEQ{{ {list (several scope inner 0)} }}"
+    | TOption inner -> $"SOME({leaf scope inner})"
+    | TMap(key, value) -> $"MAP{{ {leaf scope key}: {leaf scope value} }}"
+    | TTuple items -> $"({list (List.map (leaf scope) items)})"
+    | TPart _
+    | TBottom -> invalidArg (nameof t) $"no expression builds a {show t}"
+
+and private several (scope: Scope) (t: Type) (depth: int) : string list =
+    List.init (1 + scope.Choices.Below 2) (fun _ -> expr scope t depth)
+
+and private record (scope: Scope) (name: string) (depth: int) : string =
+    fieldsOf scope.Schema (TRecord name)
+    |> List.map (fun (_, t) ->
+        if t = TOption(TRecord name) && (depth = 0 || scope.Choices.Chance 50) then
+            "NIL"
+        else
+            hinted scope t depth)
+    |> call name
+
+and private calls (scope: Scope) (t: Type) (depth: int) (functions: Signature list) : Production =
+    let callable =
+        functions
+        |> List.filter (fun f -> f.Result = t && f.Parameters |> List.forall (snd >> canBuild scope))
+
+    provided (not callable.IsEmpty) (fun () ->
+        let f = scope.Choices.Pick callable
+        call f.Name [ for _, parameter in f.Parameters -> hinted scope parameter depth ])
+
+/// `x IN S` for a new name, and the scope that has it. In properties, it often ranges over honest nodes.
+and generator (scope: Scope) (depth: int) : string * Scope =
+    let choices = scope.Choices
+
+    if scope.May Right.Global && choices.Chance 60 then
+        node scope
+    else
+        let name, t = choices.Fresh "x", someType scope
+        $"{name} IN {expr scope (TSet t) depth}", bind [ name, t ] scope
+
+/// A generator over the nodes that have variables.
+and node (scope: Scope) : string * Scope =
+    let choices = scope.Choices
+    let name, role = choices.Fresh "n", fst (choices.Pick scope.Schema.Nodes)
+    let filter = choices.Pick [ "HONEST"; "CORRECT" ]
+    $"{name} IN {filter}({(roleOf scope.Schema role).Set})", bind [ name, TRole role ] scope
+
+and private comprehension (scope: Scope) (depth: int) (first: string, inner: Scope) (head: Scope -> string) : string =
+    let condition =
+        if scope.Choices.Chance 30 then
+            $", ({expr inner TBool depth})"
+        else
+            ""
+
+    $"{{ {head inner} | {first}{condition} }}"
+
+and private mapComprehension (scope: Scope) (key: Type) (value: Type) (depth: int) : string =
+    let name = scope.Choices.Fresh "x"
+    let inner = bind [ name, key ] scope
+    let written = if isReckless scope then expr inner key 0 else name
+
+    "MAP"
+    + comprehension scope depth ($"{name} IN {expr scope (TSet key) depth}", inner) (fun s ->
+        $"{written}: {expr s value depth}")
+
+and private look (scope: Scope) (place: Position) (depth: int) (wish: Wish) : string * Scope =
+    let text, inner = pattern scope place depth wish
+    (if place.IsKnown then "KNOWN " else "PUBLISHED ") + text, inner
+
+/// Applies a partial operation to a collection, behind a test that it is defined unless the program is reckless.
+and private guarded (scope: Scope) (t: Type) (source: string) (isDefined: string -> string) (apply: string -> string) =
+    if isReckless scope then
+        apply source
+    else
+        let name = scope.Choices.Fresh "x"
+        $"(LET {name} = {source} : IF {isDefined name} THEN {apply name} ELSE {leaf scope t})"
+
+and private binary (scope: Scope) (t: Type) (depth: int) (op: BinaryOp) : Production =
+    let both (operator: string) (operand: Type) () : string =
+        $"({expr scope operand depth} {operator} {expr scope operand depth})"
+
+    let relation (operator: string) (right: Type -> string) : Production =
+        provided t.IsTBool (fun () ->
+            let operand = someType scope
+            $"({expr scope operand depth} {operator} {right operand})")
+
+    let division (operator: string) : Production =
+        provided t.IsTInt (fun () ->
+            let divisor = if isReckless scope then leaf scope t else "2"
+            $"({expr scope t depth} {operator} {divisor})")
+
+    match op with
+    | BinaryOp.And -> provided t.IsTBool (both "&&" t)
+    | BinaryOp.Or -> provided t.IsTBool (both "||" t)
+    | BinaryOp.Implies -> provided t.IsTBool (both "=>" t)
+    | BinaryOp.Equal -> relation "==" (fun operand -> hinted scope operand depth)
+    | BinaryOp.NotEqual -> relation "!=" (fun operand -> hinted scope operand depth)
+    | BinaryOp.In -> relation "IN" (fun item -> expr scope (TSet item) depth)
+    | BinaryOp.Less -> provided t.IsTBool (both "<" TInt)
+    | BinaryOp.LessEqual -> provided t.IsTBool (both "<=" TInt)
+    | BinaryOp.Greater -> provided t.IsTBool (both ">" TInt)
+    | BinaryOp.GreaterEqual -> provided t.IsTBool (both ">=" TInt)
+    | BinaryOp.SubsetEq -> provided t.IsTBool (fun () -> both "SUBSETEQ" (TSet(someType scope)) ())
+    | BinaryOp.Union -> provided t.IsTSet (both "UNION" t)
+    | BinaryOp.Intersect -> provided t.IsTSet (both "INTERSECT" t)
+    | BinaryOp.Minus -> provided t.IsTSet (both "MINUS" t)
+    | BinaryOp.Range -> provided (t = TSet TInt) (both ".." TInt)
+    | BinaryOp.Add -> provided t.IsTInt (both "+" t)
+    | BinaryOp.Subtract -> provided t.IsTInt (both "-" t)
+    | BinaryOp.Multiply -> provided t.IsTInt (both "*" t)
+    | BinaryOp.Divide -> division "/"
+    | BinaryOp.Modulo -> division "%"
+    | BinaryOp.LeadsTo -> None
+
+and private builtin (scope: Scope) (t: Type) (depth: int) (b: Builtin) : Production =
+    let any (operand: Type) : string = expr scope operand depth
+
+    let apply (arguments: string list) : string =
+        call (((string b).ToUpperInvariant())) arguments
+
+    match b, t with
+    | Builtin.Count, _ -> provided t.IsTInt (fun () -> apply [ any (TSet(someType scope)) ])
+    | Builtin.Len, _ -> provided t.IsTInt (fun () -> apply [ any (TSeq(someType scope)) ])
+    | (Builtin.Min | Builtin.Max), _ ->
+        provided t.IsTInt (fun () ->
+            let nonEmpty =
+                if isReckless scope then
+                    ""
+                else
+                    $" UNION {{ {leaf scope t} }}"
+
+            apply [ any (TSet TInt) + nonEmpty ])
+    | Builtin.Append, TSeq item -> Some(fun () -> apply [ any t; any item ])
+    | Builtin.Concat, TSeq _ -> Some(fun () -> apply [ any t; any t ])
+    | Builtin.Slice, TSeq _ -> Some(fun () -> apply [ any t; any TInt; any TInt ])
+    | Builtin.Order, TSeq(TRole role) -> Some(fun () -> apply [ (roleOf scope.Schema role).Set ])
+    | Builtin.Domain, TSet TInt when scope.Choices.Chance 50 -> Some(fun () -> apply [ any (TSeq(someType scope)) ])
+    | Builtin.Domain, TSet key -> Some(fun () -> apply [ any (TMap(key, someType scope)) ])
+    | Builtin.Some, TOption item -> Some(fun () -> apply [ any item ])
+    | Builtin.Value, _ ->
+        Some(fun () -> guarded scope t (any (TOption t)) (fun o -> $"{o} != NIL") (fun o -> apply [ o ]))
+    | Builtin.Get, _ ->
+        Some(fun () ->
+            let key = someType scope
+            apply [ any (TMap(key, t)); any key; any t ])
+    | (Builtin.Honest | Builtin.Correct), TBool -> Some(fun () -> apply [ any (someRole scope) ])
+    | (Builtin.Honest | Builtin.Correct), TSet item -> provided (isPrincipal item) (fun () -> apply [ any t ])
+    | (Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Order | Builtin.Domain | Builtin.Some), _
+    | (Builtin.Honest | Builtin.Correct), _ -> None
+
+and private choose (scope: Scope) (t: Type) (depth: int) : string =
+    let name, wanted = scope.Choices.Fresh "x", leaf scope t
+    let source = expr scope (TSet t) depth
+
+    if isReckless scope then
+        $"(CHOOSE {name} IN {source} : {expr (bind [ name, t ] scope) TBool depth})"
+    else
+        $"(CHOOSE {name} IN ({source} UNION {{ {wanted} }}) : {name} == {wanted})"
+
+and private field (scope: Scope) (t: Type) (depth: int) : Production =
+    [
+        for r in scope.Schema.Records do
+            for name, fieldType in r.Parameters do
+                if fieldType = t && canBuild scope r.Result then
+                    name, r.Result
+    ]
+    |> scope.Choices.TryPick
+    |> Option.map (fun (name, owner) () -> $"{expr scope owner depth}.{name}")
+
+/// The expressions of this form and type, if the scope has any.
+and private produce (scope: Scope) (t: Type) (depth: int) (form: Form) : Production =
+    let choices = scope.Choices
+    let any (operand: Type) : string = expr scope operand depth
+
+    match form, t with
+    | _ when not (permits scope.Rights form) -> None
+    | Form.IntLiteral, _ -> provided t.IsTInt (fun () -> literal scope t)
+    | Form.StringLiteral, _ -> provided t.IsTString (fun () -> literal scope t)
+    | Form.BoolLiteral, _ -> provided t.IsTBool (fun () -> literal scope t)
+    | Form.EnumMember, _ -> provided t.IsTEnum (fun () -> literal scope t)
+    | Form.Nil, _ -> provided t.IsTBool (fun () -> $"({any (TOption(someType scope))} == NIL)")
+    | Form.Me, _ -> provided (t = TRole scope.Role) (fun () -> "ME")
+    | Form.Issuer, _ -> provided (scope.Issuer = Some t) (fun () -> "ISSUER")
+    | Form.RoleSet, TSet(TRole role) -> Some(fun () -> (roleOf scope.Schema role).Set)
+    | Form.Constant, _ -> among scope (named t scope.Schema.Constants)
+    | Form.PrincipalAtom, TRole role when (roleOf scope.Schema role).Parent.IsNone ->
+        among scope (roleOf scope.Schema role).Members
+    | Form.OpaqueAtom, _ -> provided (t = token) (fun () -> choices.Pick [ "tok1"; "tok2" ])
+    | Form.Local, _ -> among scope (named t scope.Locals)
+    | Form.Variable, _ -> among scope (named t scope.Variables)
+    | Form.NodeVariable, _ -> among scope (named t (nodeVariables scope))
+    | Form.Function, _ ->
+        calls
+            scope
+            t
+            depth
+            (if scope.May Right.Pure then
+                 scope.Functions
+             else
+                 scope.Closed)
+    | Form.NodeFunction, _ -> calls scope t depth scope.NodeFunctions
+    | Form.Pure, _ -> calls scope t 0 scope.Schema.Pure
+    | Form.Reads, _ -> calls scope t depth scope.Schema.Reads
+    | Form.Record, TRecord name -> Some(fun () -> record scope name depth)
+    | Form.Builtin b, _ -> builtin scope t depth b
+    | Form.Unary UnaryOp.Not, _ -> provided t.IsTBool (fun () -> $"(!{any t})")
+    | Form.Unary UnaryOp.Negate, _ -> provided t.IsTInt (fun () -> $"(-({any t} + 0))")
+    | Form.Binary op, _ -> binary scope t depth op
+    | Form.Quantified q, _ ->
+        provided t.IsTBool (fun () ->
+            let text, inner = generator scope depth
+            $"""({(if q.IsForall then "FORALL" else "EXISTS")} {text} : {expr inner t depth})""")
+    | Form.Choose, _ -> Some(fun () -> choose scope t depth)
+    | Form.Let, _ ->
+        Some(fun () ->
+            let name, bound = choices.Fresh "x", someType scope
+            $"(LET {name} = {any bound} : {expr (bind [ name, bound ] scope) t depth})")
+    | Form.IfThenElse, _ -> Some(fun () -> $"(IF {any TBool} THEN {any t} ELSE {any t})")
+    | Form.Field, _ -> field scope t depth
+    | Form.TupleItem, _ -> Some(fun () -> $"{any (TTuple [ t; someType scope ])}.1")
+    | Form.MapAt, _ ->
+        Some(fun () ->
+            let keyType = someType scope
+            let key = leaf scope keyType
+            guarded scope t (any (TMap(keyType, t))) (fun m -> $"{key} IN DOMAIN({m})") (fun m -> $"{m}[{key}]"))
+    | Form.SeqAt, _ -> Some(fun () -> guarded scope t (any (TSeq t)) (fun s -> $"LEN({s}) > 0") (fun s -> $"{s}[0]"))
+    | Form.With, TRecord _ ->
+        choices.TryPick(fieldsOf scope.Schema t)
+        |> Option.map (fun (name, value) () -> $"({any t} WITH {{ {name} = {hinted scope value 0} }})")
+    | Form.Tuple, TTuple items -> Some(fun () -> $"({list (List.map any items)})")
+    | Form.SetLiteral, TSet item -> Some(fun () -> $"{{ {list (several scope item depth)} }}")
+    | Form.SeqLiteral, TSeq item -> Some(fun () -> $"SEQ{{ {list (several scope item depth)} }}")
+    | Form.MapLiteral, TMap(key, value) ->
+        Some(fun () ->
+            let count = if isReckless scope then 2 else 1
+            $"""MAP{{ {list (List.init count (fun _ -> any key + ": " + any value))} }}""")
+    | Form.MapComprehension, TMap(key, value) -> Some(fun () -> mapComprehension scope key value depth)
+    | Form.SetComprehension, TSet item ->
+        Some(fun () -> comprehension scope depth (generator scope depth) (fun s -> expr s item depth))
+    | Form.FromKnown, TSet item ->
+        Some(fun () -> comprehension scope 0 (look scope Position.Known depth noWish) (fun s -> expr s item depth))
+    | Form.FromPublished, TSet item ->
+        Some(fun () -> comprehension scope 0 (look scope Position.Published depth noWish) (fun s -> expr s item depth))
+    | Form.Known, _ -> provided t.IsTBool (fun () -> $"({fst (look scope Position.Known depth noWish)})")
+    | Form.Published, _ -> provided t.IsTBool (fun () -> $"({fst (look scope Position.Published depth noWish)})")
+    // These are no values: see `auditors`, and `Properties.temporal`.
+    | (Form.NoOne | Form.Anyone | Form.Always | Form.Eventually), _ -> None
+    | (Form.RoleSet | Form.PrincipalAtom | Form.Record | Form.With | Form.Tuple | Form.SetLiteral | Form.SeqLiteral), _
+    | (Form.MapLiteral | Form.MapComprehension | Form.SetComprehension | Form.FromKnown | Form.FromPublished), _ -> None
+
+/// A condition that evaluates an expression of this form.
+and condition (scope: Scope) (form: Form) : string =
+    let schema = scope.Schema
+
+    let types =
+        schema.Scalars
+        @ [ TBool; TInt; TString; colour; token ]
+        @ [ for role in schema.Roles -> TRole role.Name ]
+        @ [ for r in schema.Records @ scope.Functions @ scope.NodeFunctions -> r.Result ]
+        @ List.map snd (paths scope)
+        |> List.filter (canBuild scope)
+        |> List.distinct
+        |> List.collect (fun t -> [ t; TSet t; TSeq t; TOption t; TMap(t, TBool); TTuple [ t; TBool ] ])
+
+    let direct =
+        types
+        |> List.choose (fun t -> produce scope t 0 form |> Option.map (fun write -> t, write))
+
+    match scope.Choices.TryPick direct, form with
+    | Some(TBool, write), _ -> write ()
+    | Some(t, write), _ -> $"({write ()} == {expr scope t 0})"
+    | None, Form.Issuer when scope.Issuer.IsNone -> inPattern scope Position.PatternWhere (fun s -> condition s form)
+    | None, Form.Local ->
+        let name = scope.Choices.Fresh "x"
+        $"(LET {name} = {expr scope TBool 1} : {name})"
+    | None, Form.NodeVariable when (nodeVariables scope).IsEmpty ->
+        let text, inner = node scope
+        $"(EXISTS {text} : {condition inner form})"
+    | None, _ -> expr scope TBool 1
+
+and private placeOf (scope: Scope) : Position =
+    if scope.May Right.Global then
+        Position.Published
+    else
+        Position.Known
+
+and private inPattern (scope: Scope) (part: Position) (write: Scope -> string) : string =
+    let wish = { noWish with Part = Some(part, write) }
+    $"({fst (look scope (placeOf scope) 0 wish)})"
+
+/// The condition that reaches a goal.
+and reach (focus: Focus) (scope: Scope) : string =
+    match focus.Construct, focus.Part with
+    | Construct.Expression form, Some part -> inPattern scope part (fun s -> condition s form)
+    | Construct.Expression form, None -> condition scope form
+    | form, _ -> $"({fst (look scope (placeOf scope) 1 { noWish with Form = Some form })})"
+
+/// An expression that evaluates the condition first.
+and branching (scope: Scope) (t: Type) (test: string) : string =
+    if t.IsTBool then
+        test
+    else
+        $"(IF {test} THEN {leaf scope t} ELSE {leaf scope t})"
+
+and private part (scope: Scope) (wish: Wish) (position: Position) (t: Type) (otherwise: unit -> string) : string =
+    match wish.Part with
+    | Some(wanted, write) when wanted = position ->
+        if position.IsQuorumSize then
+            $"(IF {write scope} THEN 1 ELSE 2)"
+        else
+            branching scope t (write scope)
+    | _ -> otherwise ()
+
+and private issuerForm (scope: Scope) (place: Position) (wish: Wish) : IssuerForm =
+    let quorums = [ IssuerForm.AtLeast; IssuerForm.BoundAtLeast; IssuerForm.Exactly ]
+
+    match wish.Form, Option.map fst wish.Part with
+    | Some(Construct.Issuer form), _ -> form
+    | Some(Construct.Field(FieldForm.Multivalent | FieldForm.BindMap | FieldForm.SameMap)), _
+    | _, Some Position.QuorumSize -> scope.Choices.Pick quorums
+    | _, Some Position.IssuerSlot -> scope.Choices.Pick(IssuerForm.Principal :: IssuerForm.OneOf :: quorums)
+    | _ ->
+        scope.Choices.Weighted
+            [
+                4, IssuerForm.Any
+                3, IssuerForm.Principal
+                7, IssuerForm.OneOf
+                3, IssuerForm.AtLeast
+                1, IssuerForm.BoundAtLeast
+                1, IssuerForm.Exactly
+                (if place.IsCiting then 2 else 0), IssuerForm.All
+            ]
+
+/// The text of an issuer slot, the type of ISSUER, and the name that the slot binds.
+and private issuerSlot (scope: Scope) (depth: int) (wish: Wish) (form: IssuerForm) : string * Type * Named list =
+    let choices = scope.Choices
+
+    let t =
+        match scope.Issuer with
+        | Some outer when choices.Chance 50 -> outer
+        | _ -> if choices.Chance 85 then TRole "Alpha" else someRole scope
+
+    let name = choices.Fresh "p"
+
+    let slot (slotType: Type) : string =
+        part scope wish Position.IssuerSlot slotType (fun () ->
+            expr scope slotType (if choices.Chance 20 then depth else 0))
+
+    let size () : string =
+        part scope wish Position.QuorumSize TInt (fun () ->
+            if isReckless scope then
+                $"({expr scope TInt depth} + 1)"
+            else
+                choices.Pick [ "1"; "LIMIT"; string (min 2 (roleOf scope.Schema "Alpha").Members.Length) ])
+
+    match form with
+    | IssuerForm.Any -> "_", TPrincipal, []
+    | IssuerForm.Principal -> slot t, t, []
+    | IssuerForm.OneOf -> $"{name} IN {slot (TSet t)} == 1", t, [ name, t ]
+    | IssuerForm.AtLeast -> $"{slot (TSet t)} >= {size ()}", t, []
+    | IssuerForm.BoundAtLeast -> $"{name} IN {slot (TSet t)} >= {size ()}", t, [ name, TSet t ]
+    | IssuerForm.Exactly -> $"{name} IN {slot (TSet t)} == {size ()} + 0", t, [ name, TSet t ]
+    | IssuerForm.All -> $"ALL {slot (TSet t)}", t, []
+
+/// The auditors of a pattern or a PUBLISH.
+and auditors (scope: Scope) (form: AuditorForm) (depth: int) : string =
+    match form with
+    | AuditorForm.NoOne -> "NOONE"
+    | AuditorForm.Anyone -> "ANYONE"
+    | AuditorForm.Set when scope.Choices.Chance 10 -> $"(NOONE UNION {expr scope (TSet(someRole scope)) depth})"
+    | AuditorForm.Set when scope.Choices.Chance 25 -> expr scope (someRole scope) depth
+    | AuditorForm.Set -> expr scope (TSet(someRole scope)) depth
+
+and private auditorSlot (scope: Scope) (depth: int) (wish: Wish) : string =
+    let form =
+        match wish.Form with
+        | Some(Construct.Auditor form) -> form
+        | _ -> scope.Choices.Weighted [ 16, AuditorForm.NoOne; 3, AuditorForm.Set; 1, AuditorForm.Anyone ]
+
+    part scope wish Position.AuditorSlot (TSet(TRole "Alpha")) (fun () -> auditors scope form depth)
+
+and private fieldForm (scope: Scope) (wish: Wish) (isQuorum: bool) (t: Type) : FieldForm =
+    let many = if isQuorum then 2 else 0
+
+    match wish.Form, Option.map fst wish.Part with
+    | Some(Construct.Field form), _ -> form
+    | _, Some Position.FieldConstraint when canBuild scope t -> FieldForm.Equals
+    | _, Some _ -> FieldForm.Univalent
+    | _ ->
+        scope.Choices.Weighted
+            [
+                (if canBuild scope t then 4 else 0), FieldForm.Equals
+                6, FieldForm.Univalent
+                many, FieldForm.Multivalent
+                many, FieldForm.BindMap
+            ]
+
+/// A field's constraint, and the map that it binds.
+and private fieldConstraint (scope: Scope) (depth: int) (wish: Wish) (issuer: Type) (name: string, t: Type) form =
+    let bindMap () : string list * Named list =
+        let map = scope.Choices.Fresh "m"
+        [ $"{name} == *{map};" ], [ map, TMap(issuer, t) ]
+
+    match form with
+    | FieldForm.Equals ->
+        [
+            $"{name} == {part scope wish Position.FieldConstraint t (fun () -> hinted scope t depth)};"
+        ],
+        []
+    | FieldForm.Univalent -> [], []
+    | FieldForm.Multivalent -> [ $"{name} == *;" ], []
+    | FieldForm.BindMap
+    | FieldForm.SameMap ->
+        match named (TMap(issuer, t)) scope.Locals with
+        | bound :: _ -> [ $"{name} == *{bound};" ], []
+        | [] -> bindMap ()
+
+and private recordFor (scope: Scope) (wish: Wish) : Signature =
+    let fits (r: Signature) : bool =
+        match wish.Form, Option.map fst wish.Part with
+        | Some(Construct.Field _), _
+        | _, Some Position.FieldConstraint -> not r.Parameters.IsEmpty && canBuild scope r.Result
+        | _, Some Position.WholeRecord -> canBuild scope r.Result
+        | _ -> true
+
+    scope.Choices.TryPick(List.filter fits scope.Schema.Records)
+    |> Option.defaultValue scope.Schema.Records.Head
+
+/// A pattern, and the scope with its names.
+and pattern (scope: Scope) (place: Position) (depth: int) (wish: Wish) : string * Scope =
+    let choices = scope.Choices
+    let r = recordFor scope wish
+    let form = issuerForm scope place wish
+    let slot, issuer, issuers = issuerSlot scope depth wish form
+    let isQuorum = not (form.IsAny || form.IsPrincipal || form.IsOneOf)
+    let fieldForms = r.Parameters |> List.map (snd >> fieldForm scope wish isQuorum)
+
+    let agreed =
+        List.zip r.Parameters fieldForms
+        |> List.filter (fun (_, f) -> f.IsEquals || f.IsUnivalent)
+        |> List.map (fst >> fst)
+
+    let isWhole = agreed.Length = r.Parameters.Length
+    let binder = if choices.Chance 70 then [ choices.Fresh "r" ] else []
+
+    let bound =
+        [ for b in binder -> b, (if isWhole then r.Result else TPart(r.Name, agreed)) ]
+
+    // Slots and fields may use the pattern's own names.
+    let own =
+        if form.IsOneOf || choices.Chance 15 then
+            bind (issuers @ (if choices.Chance 15 then bound else [])) scope
+        else
+            scope
+
+    let constraints, maps =
+        List.map2 (fieldConstraint own depth wish issuer) r.Parameters fieldForms
+        |> List.unzip
+
+    let wants (position: Position) (percent: int) : bool =
+        Option.map fst wish.Part = Some position || choices.Chance percent
+
+    let whole =
+        if isWhole && canBuild scope r.Result && wants Position.WholeRecord 5 then
+            [
+                $"({part own wish Position.WholeRecord r.Result (fun () -> expr own r.Result depth)});"
+            ]
+        else
+            []
+
+    let filter =
+        { bind ([ for b in binder -> b, r.Result ] @ (if form.IsOneOf then issuers else [])) scope with
+            Issuer = Some issuer
+        }
+
+    let where =
+        if wants Position.PatternWhere (if depth > 0 then 50 else 15) then
+            [
+                $"WHERE {part filter wish Position.PatternWhere TBool (fun () -> expr filter TBool depth)};"
+            ]
+        else
+            []
+
+    let verifier = if place.IsPublished || choices.Chance 45 then "_" else "ME"
+
+    let body =
+        match List.concat constraints @ whole @ where with
+        | [] -> ""
+        | all -> " {{ " + String.concat " " all + " }}"
+
+    $"""[{slot}, {verifier}, {auditorSlot own 0 wish}] {String.concat " " (r.Name :: binder)}{body}""",
+    bind (issuers @ bound @ List.concat maps) scope
+
+let private isDue (scope: Scope) (focus: Focus) : bool =
+    List.contains focus.Position scope.Within && not focus.Construct.IsStatement
+
+/// The outermost expression of a position. It reaches a goal that is pending there.
+let root (scope: Scope) (t: Type) (depth: int) : string =
+    match scope.Choices.Take(isDue scope) with
+    | Some focus -> branching scope t (reach focus scope)
+    | None -> hinted scope t depth
+
+/// The same for a pattern.
+let rootPattern (scope: Scope) (depth: int) : string * Scope =
+    let place = scope.Within.Head
+
+    let wish =
+        match scope.Choices.Take(isDue scope) with
+        | None -> noWish
+        | Some focus when focus.Position = place && not focus.Construct.IsExpression ->
+            { noWish with
+                Form = Some focus.Construct
+            }
+        | Some({ Part = Some wanted } as focus) ->
+            { noWish with
+                Part = Some(wanted, reach { focus with Part = None })
+            }
+        | Some focus ->
+            { noWish with
+                Part = Some(scope.Choices.Pick patternParts, reach focus)
+            }
+
+    let text, inner = pattern scope place depth wish
+
+    text,
+    { inner with
+        Within = scope.Within.Tail
+    }

@@ -1,0 +1,413 @@
+/// Random statements, transitions and NODEs, as source text.
+module internal Mommie.Testing.Random.Nodes
+
+open Mommie.Core.Model.Types
+open Mommie.Testing.Random.Constructs
+open Mommie.Testing.Random.Scope
+open Mommie.Testing.Random.Expressions
+
+/// The statement that holds each position.
+let private holders: (Position * StatementForm) list =
+    [
+        Position.Assignment, StatementForm.Assign
+        Position.Condition, StatementForm.If
+        Position.Branch, StatementForm.If
+        Position.LoopSource, StatementForm.ForEach
+        Position.Loop, StatementForm.ForEach
+        Position.ExternArgument, StatementForm.CallExtern
+        Position.Publish, StatementForm.Publish
+        Position.Until, StatementForm.Publish
+        Position.Citing, StatementForm.Publish
+        Position.Retire, StatementForm.Retire
+        Position.Emit, StatementForm.Emit
+        Position.Assert, StatementForm.Assert
+    ]
+
+let private weight (form: StatementForm) : int =
+    match form with
+    | StatementForm.Assign -> 10
+    | StatementForm.Publish -> 8
+    | StatementForm.If
+    | StatementForm.Retire
+    | StatementForm.LocalExtern -> 3
+    | StatementForm.ForEach
+    | StatementForm.AssignAt -> 2
+    | StatementForm.Local
+    | StatementForm.CallExtern
+    | StatementForm.Emit
+    | StatementForm.Assert -> 1
+
+let private depthOf (scope: Scope) : int =
+    scope.Choices.Weighted [ 3, 0; 5, 1; 3, 2; 1, 3 ]
+
+let private value (position: Position) (scope: Scope) (t: Type) : string =
+    root (enter position scope) t (depthOf scope)
+
+let private isWanted (scope: Scope) (position: Position) (percent: int) : bool =
+    scope.Choices.Awaits [ position ]
+    || scope.Choices.Chance(percent * scope.Choices.Taste position)
+
+let private assignment (scope: Scope) : string =
+    let choices = scope.Choices
+    let name, t = choices.Pick scope.Variables
+    let right = value Position.Assignment scope
+
+    match t with
+    | TInt when choices.Chance 35 -> $"{name} <- {name} + 1;"
+    | TInt when choices.Chance 60 -> $"{name} <- {right t} %% 3;"
+    | TSet item when choices.Chance 50 -> $"{name} <- {name} UNION {{ {expr scope item 0} }};"
+    | _ -> $"{name} <- {right t};"
+
+let private citation (scope: Scope) : string =
+    let inner = enter Position.Citing scope
+
+    if scope.Choices.Chance 15 then
+        let text, bound = generator inner 1
+        $"FORALL {text} : {fst (rootPattern bound 1)}"
+    else
+        fst (rootPattern inner (scope.Choices.Below 2))
+
+/// A PUBLISH of the record, usually to everybody.
+let private publish (scope: Scope) (r: Signature) : string =
+    let choices = scope.Choices
+    let inner = enter Position.Publish scope
+
+    let verifiers =
+        if choices.Awaits [ Position.Publish ] || choices.Chance 30 then
+            let t = TRole (choices.Pick scope.Schema.Roles).Name
+            root inner (if choices.Chance 75 then TSet t else t) (choices.Below 2)
+        else
+            "A UNION B"
+
+    let audience =
+        match choices.Weighted [ 5, AuditorForm.NoOne; 3, AuditorForm.Set; 2, AuditorForm.Anyone ] with
+        | AuditorForm.Set when choices.Chance 50 -> "A UNION B"
+        | form -> auditors inner form 1
+
+    let fields =
+        r.Parameters
+        |> List.map (fun (_, t) ->
+            if t = TOption r.Result then
+                hinted inner t 0
+            else
+                root inner t (choices.Below 2))
+
+    [
+        $"PUBLISH [ME, {verifiers}, {audience}] {call r.Name fields}"
+        if isWanted scope Position.Until 6 then
+            $"UNTIL {fst (rootPattern (enter Position.Until scope) (choices.Below 2))}"
+        if isWanted scope Position.Citing 12 then
+            $"CITING {citation scope}"
+    ]
+    |> String.concat " "
+    |> fun text -> text + ";"
+
+let private externCall (scope: Scope) (f: Signature) : string =
+    call f.Name [ for _, t in f.Parameters -> root (enter Position.ExternArgument scope) t 1 ]
+
+/// A statement of the form, and the scope after it.
+let rec private statement (scope: Scope) (nesting: int) (form: StatementForm) : string * Scope =
+    let choices = scope.Choices
+    let name = choices.Fresh "v"
+
+    match form with
+    | StatementForm.Local ->
+        let t = someType scope
+        $"{show t} {name} <- {value Position.Assignment scope t};", bind [ name, t ] scope
+    | StatementForm.LocalExtern ->
+        let f = choices.Pick scope.Schema.Stateful
+        $"{show f.Result} {name} <- {externCall scope f};", bind [ name, f.Result ] scope
+    | StatementForm.CallExtern when List.contains digest scope.Schema.Scalars && choices.Chance 50 ->
+        $"restore({value Position.ExternArgument scope digest});", scope
+    | StatementForm.CallExtern -> $"{externCall scope (choices.Pick scope.Schema.Stateful)};", scope
+    | StatementForm.Assign -> assignment scope, scope
+    | StatementForm.AssignAt ->
+        match choices.TryPick(scope.Variables |> List.filter (snd >> _.IsTMap)) with
+        | Some(map, TMap(key, item)) -> $"{map}[{expr scope key 1}] <- {value Position.Assignment scope item};", scope
+        | _ -> assignment scope, scope
+    | StatementForm.If ->
+        let branch () : string =
+            block (enter Position.Branch scope) (nesting + 1)
+
+        let test = value Position.Condition scope TBool
+        let first = $"IF ({test}) {{ {branch ()} }}"
+
+        (if choices.Chance 30 then
+             $"{first} ELSE {{ {branch ()} }}"
+         else
+             first),
+        scope
+    | StatementForm.ForEach ->
+        let t = someType scope
+        let inner = enter Position.LoopSource scope
+        let sourceType = if choices.Chance 65 then TSet t else TSeq t
+
+        let source =
+            if choices.Awaits [ Position.LoopSource ] then
+                root inner sourceType 0
+            else
+                expr inner sourceType (choices.Below 2)
+
+        $"FOREACH ({name} IN {source}) {{ {block (bind [ name, t ] (enter Position.Loop scope)) (nesting + 1)} }}",
+        scope
+    | StatementForm.Publish -> publish scope (choices.Pick scope.Schema.Records), scope
+    | StatementForm.Emit -> $"EMIT notify({value Position.Emit scope TBool});", scope
+    | StatementForm.Assert ->
+        let escape =
+            if choices.Chance choices.Recklessness then
+                ""
+            else
+                " || TRUE"
+
+        $"ASSERT {value Position.Assert scope TBool}{escape};", scope
+    | StatementForm.Retire -> $"RETIRE {fst (rootPattern (enter Position.Retire scope) (choices.Below 3))};", scope
+
+/// The statements that pending goals need in this block.
+and private required (scope: Scope) (nesting: int) : StatementForm list =
+    let choices = scope.Choices
+
+    let isHere (focus: Focus) : bool =
+        focus.Construct.IsStatement && focus.Position = scope.Within.Head
+
+    [
+        match choices.Take isHere with
+        | Some { Construct = Construct.Statement form } -> form
+        | _ -> ()
+
+        if choices.Awaits [ scope.Within.Head ] then
+            StatementForm.Assign
+
+        for position, form in holders do
+            if nesting = 0 && choices.Awaits [ position ] then
+                form
+    ]
+
+and private block (scope: Scope) (nesting: int) : string =
+    let choices = scope.Choices
+
+    let forms =
+        every<StatementForm>()
+        |> List.filter (fun form -> nesting < 2 || not (form.IsIf || form.IsForEach))
+        |> List.map (fun form -> weight form * choices.Taste form + (if form.IsAssign then 4 else 0), form)
+
+    required scope nesting
+    @ List.init (1 + choices.Below 2) (fun _ -> choices.Weighted forms)
+    |> List.mapFold (fun current form -> statement current nesting form) scope
+    |> fst
+    |> String.concat " "
+
+/// A guard and the update that goes with it, as protocols use them for progress: the cases that *refraction* analyses.
+let private progress (scope: Scope) : string * string =
+    let choices = scope.Choices
+    let name, t = choices.Pick scope.Variables
+
+    let given (wanted: Type) : string =
+        expr { scope with Variables = [] } wanted 0
+
+    match t with
+    | TBool -> choices.Pick [ $"!{name}", $"{name} <- TRUE;"; name, $"{name} <- FALSE;" ]
+    | TInt ->
+        let k = given t
+
+        choices.Pick
+            [
+                $"{name} == {k}", $"{name} <- {name} + 1;"
+                $"{k} > {name}", $"{name} <- {k};"
+                $"{name} < 2", $"{name} <- {name} + 1;"
+            ]
+    | TSet item ->
+        let k = given item
+        choices.Pick [ $"!({k} IN {name})"; $"{name} == {{}}" ], $"{name} <- {name} UNION {{ {k} }};"
+    | TMap(key, item) ->
+        let k = given key
+        $"!({k} IN DOMAIN({name}))", $"{name}[{k}] <- {expr scope item 0};"
+    | _ -> $"{name} == {given t}", $"{name} <- {given t};"
+
+let private trigger (scope: Scope) (input: Signature option) : string list * Scope =
+    let choices = scope.Choices
+
+    let add (word: string) (clauses: string list, current: Scope) : string list * Scope =
+        let text, inner =
+            rootPattern (enter Position.Trigger current) (choices.Weighted [ 4, 0; 3, 1; 3, 2 ])
+
+        clauses @ [ $"{word} {text}" ], inner
+
+    let first =
+        match input with
+        | Some port ->
+            let arguments = [ for _, t in port.Parameters -> choices.Fresh "a", t ]
+            [ "ON " + call port.Name (List.map fst arguments) ], bind arguments scope
+        | None when choices.Awaits [ Position.Trigger ] || choices.Chance 65 -> add "WHEN" ([], scope)
+        | None -> [], scope
+
+    let clauses, matched =
+        if not (fst first).IsEmpty && choices.Chance 12 then
+            add "ANDWHEN" first
+        else
+            first
+
+    if isWanted scope Position.For 6 then
+        let name, t = choices.Fresh "f", someType matched
+        let inner = enter Position.For matched
+        clauses @ [ $"FOR {show t} {name} IN {root inner (TSet t) 1}" ], bind [ name, t ] matched
+    else
+        clauses, matched
+
+let private timer (scope: Scope) : string list =
+    let choices = scope.Choices
+
+    let duration () : string =
+        if choices.Chance 10 then
+            $"tick * {expr (enter Position.Where scope) TInt 1}"
+        else
+            choices.Pick [ "tick"; "tick"; "tock" ]
+
+    if isWanted scope Position.Unless 5 then
+        [
+            $"UNLESS {fst (rootPattern (enter Position.Unless scope) (choices.Below 2))} WITHIN {duration ()}"
+        ]
+    elif choices.Chance(10 * choices.Taste "EVERY") then
+        [ $"EVERY {duration ()}" ]
+    elif choices.Chance 6 then
+        [ $"AFTER {duration ()}" ]
+    else
+        []
+
+let private transition (scope: Scope) (procedures: Signature list) (input: Signature option) (flag: string option) =
+    let choices = scope.Choices
+    let clauses, inner = trigger scope input
+
+    let guard, update =
+        if choices.Chance 30 then
+            let test, effect = progress (enter Position.Where inner)
+            [ test ], [ effect ]
+        else
+            [], []
+
+    let conjuncts =
+        [
+            if choices.Awaits [ Position.Where ] || choices.Chance 45 then
+                root (enter Position.Where inner) TBool (1 + choices.Below 3)
+            yield! guard
+        ]
+
+    let delay = timer inner
+    let body = enter Position.Body inner
+
+    let statements =
+        [
+            yield! update
+            for name in Option.toList flag do
+                $"{name} <- TRUE;"
+            if choices.Awaits(Position.Body :: List.map fst holders) || choices.Chance 75 then
+                block body 0
+            for p in procedures do
+                if choices.Chance 60 then
+                    call p.Name [ for _, t in p.Parameters -> hinted body t 1 ] + ";"
+        ]
+
+    [
+        $"""TRANSITION {choices.Fresh "T"}"""
+        yield! clauses
+        if not conjuncts.IsEmpty then
+            "WHERE " + String.concat " && " conjuncts
+        yield! delay
+        "@@{ " + String.concat " " statements + " @@}"
+    ]
+    |> String.concat " "
+
+/// A signature with up to one parameter.
+let signature (scope: Scope) (prefix: string) (result: Type) : Signature =
+    let choices = scope.Choices
+
+    {
+        Name = choices.Fresh prefix
+        Parameters =
+            List.init (choices.Below 2) (fun _ ->
+                choices.Fresh "a", typeOver choices (List.filter ((<>) digest) scope.Schema.Scalars) 5)
+        Result = result
+    }
+
+/// A FUNCTION whose body stands in the position.
+let declareFunction (scope: Scope) (f: Signature) : string =
+    let body = root (bind f.Parameters scope) f.Result (1 + scope.Choices.Below 2)
+    $"FUNCTION {show f.Result} {call f.Name (parameters f.Parameters)} = {body};"
+
+let private functions (scope: Scope) : string list * Scope =
+    let choices = scope.Choices
+
+    let add (current: Scope) (_: int) : string * Scope =
+        let f =
+            signature current "g" (if choices.Chance 75 then TBool else someType current)
+
+        declareFunction (enter Position.NodeFunction current) f,
+        { current with
+            NodeFunctions = f :: current.NodeFunctions
+        }
+
+    let isNeeded =
+        choices.Awaits [ Position.NodeFunction ]
+        || choices.Pending.Exists(fun focus -> focus.Construct = Construct.Expression Form.NodeFunction)
+
+    List.mapFold add scope [ 1 .. (if isNeeded then 1 else choices.Below 3) ]
+
+/// Whether the variable only records that a transition has fired.
+let isFlag (name: string, _: Type) : bool = name.StartsWith "done"
+
+/// The lines of a NODE whose INIT publishes these records.
+let node (outer: Scope) (role: string) (published: Signature list) (transitions: int) : string list =
+    let choices = outer.Choices
+    let declared = outer.Schema.Nodes |> List.find (fst >> (=) role) |> snd
+    let flags = declared |> List.filter isFlag |> List.map fst
+
+    let helpers, scope =
+        functions
+            { outer with
+                Role = role
+                Variables = declared |> List.filter (fun v -> not (isFlag v) || choices.Chance 30)
+            }
+
+    let procedures =
+        if isWanted scope Position.Procedure 5 then
+            [ signature scope "run" TBool ]
+        else
+            []
+
+    let input = signature scope "input" TBool
+    let hasInput = choices.Chance 35
+
+    let initial (variable: Named) : string =
+        if isFlag variable then
+            "FALSE"
+        else
+            root (enter Position.InitialValue scope) (snd variable) (choices.Weighted [ 6, 0; 1, 1 ])
+
+    let init () : string list =
+        let inner = enter Position.Init scope
+
+        [
+            for r in published do
+                publish inner r
+            if isWanted scope Position.Init 8 then
+                block inner 0
+        ]
+
+    [
+        $"NODE {role} IN {(roleOf scope.Schema role).Set} {{"
+        for name, t in declared do
+            let isGhost = not (List.contains (name, t) scope.Variables) && choices.Chance 30
+            $"""{(if isGhost then "GHOST " else "")}VAR {show t} {name} <- {initial (name, t)};"""
+        "OUTPUT notify(Bool what);"
+        if hasInput then
+            $"INPUT {call input.Name (parameters input.Parameters)};"
+        yield! helpers
+        for p in procedures do
+            let body = block (bind p.Parameters (enter Position.Procedure scope)) 0
+            $"PROCEDURE {call p.Name (parameters p.Parameters)} @@{{ {body} @@}}"
+        for i in 0 .. transitions - 1 do
+            transition scope procedures (if hasInput && i = 0 then Some input else None) (List.tryItem i flags)
+        match init () with
+        | [] -> ()
+        | statements -> "INIT @@{ " + String.concat " " statements + " @@}"
+        "}"
+    ]

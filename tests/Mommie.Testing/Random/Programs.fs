@@ -1,0 +1,349 @@
+/// Random programs, directed by types, in which any construct may stand wherever it type-checks.
+module Mommie.Testing.Random.Programs
+
+open System.Text.RegularExpressions
+open Mommie.Core
+open Mommie.Core.Text
+open Mommie.Core.Model.Types
+open Mommie.Testing.Random.Constructs
+open Mommie.Testing.Random.Scope
+
+/// How many pairs of construct and position each program aims at. Consecutive seeds go through all pairs.
+let private goalsPerProgram: int = 3
+
+let private outerPositions: Position list =
+    every<Position>()
+    |> List.except (Position.Known :: Position.Published :: patternParts)
+
+/// Finds an outer position for a pair whose own position is inside an expression.
+let private focusOn (choices: Choices) (construct: Construct, position: Position) : Focus =
+    let hosts (needed: Right list) : Position list =
+        outerPositions
+        |> List.filter (fun outer -> List.exists (rights outer).Contains needed)
+        |> List.filter (fun outer ->
+            match construct with
+            | Construct.Expression form -> permits (rights outer) form
+            | _ -> not (List.contains outer patternPlaces))
+
+    let inside (needed: Right list) (part: Position) : Focus =
+        {
+            Construct = construct
+            Position = choices.Pick(hosts needed)
+            Part = Some part
+        }
+
+    match position with
+    | Position.Known -> inside [ Right.Known ] (choices.Pick patternParts)
+    | Position.Published -> inside [ Right.Global ] (choices.Pick patternParts)
+    | _ when List.contains position patternParts -> inside [ Right.Known; Right.Global ] position
+    | _ ->
+        {
+            Construct = construct
+            Position = position
+            Part = None
+        }
+
+let private needs (choices: Choices) (forms: Form list) : bool =
+    choices.Pending.Exists(fun focus -> forms |> List.exists (Construct.Expression >> (=) focus.Construct))
+
+let private roles (choices: Choices) : Role list =
+    let role (name: string) (set: string) (count: int) (parent: string option) : Role =
+        {
+            Name = name
+            Set = set
+            Members =
+                [
+                    for i in 1..count -> (defaultArg parent set).ToLowerInvariant() + "_" + string i
+                ]
+            Parent = parent
+        }
+
+    [
+        role "Alpha" "A" (choices.Weighted [ 8, 1; 10, 2; 1, 3 ]) None
+        role "Beta" "B" (choices.Weighted [ 9, 1; 1, 2 ]) None
+        if choices.Chance 8 then
+            role "Chief" "C" 1 (Some "A")
+    ]
+
+let private records (choices: Choices) (scalars: Type list) : Signature list =
+    let declare (earlier: Signature list) (name: string) : Signature list =
+        let fieldType () : Type =
+            match choices.Below 20 with
+            | 0 when not earlier.IsEmpty -> (choices.Pick earlier).Result
+            | 1 when choices.Chance 30 -> TOption(TRecord name)
+            | _ -> typeOver choices scalars 12
+
+        let count =
+            if earlier.IsEmpty then
+                1
+            else
+                choices.Weighted [ 5, 0; 4, 1; 1, 2 ]
+
+        earlier
+        @ [
+            {
+                Name = name
+                Parameters = [ for i in 1..count -> $"{name.ToLowerInvariant()}{i}", fieldType () ]
+                Result = TRecord name
+            }
+        ]
+
+    [ "X"; "Y"; "Z" ]
+    |> List.truncate (choices.Weighted [ 1, 1; 5, 2; 4, 3 ])
+    |> List.fold declare []
+
+let private variables (choices: Choices) (types: Type list) : Named list =
+    [
+        for _ in 0 .. choices.Below 2 -> choices.Fresh "s", typeOver choices types 30
+        if choices.Pending.Exists(fun focus -> focus.Construct = Construct.Statement StatementForm.AssignAt) then
+            yield choices.Fresh "s", TMap(TBool, TBool)
+        for _ in 0 .. choices.Below 2 -> choices.Fresh "done", TBool
+    ]
+
+let private schemaOf (choices: Choices) : Schema =
+    let declared = roles choices
+
+    let rare =
+        [
+            TString
+            TString
+            colour
+            token
+            digest
+            TRole "Beta"
+            TPrincipal
+            TRole (List.last declared).Name
+        ]
+
+    let scalars =
+        [ TBool; TBool; TInt; TInt; TRole "Alpha" ]
+        @ List.collect (List.replicate 2) (List.filter (fun _ -> choices.Chance 12) rare)
+
+    let declaredRecords = records choices scalars
+    let hasDigests = List.contains digest scalars
+
+    let externOf (name: string) (result: Type) : Signature =
+        {
+            Name = name
+            Parameters = [ "it", TBool ]
+            Result = result
+        }
+
+    let result () : Type =
+        choices.Pick(List.filter ((<>) TString) scalars)
+
+    let optional (form: Form) (percent: int) (name: string) : Signature list =
+        if needs choices [ form ] || choices.Chance percent then
+            [ externOf name (if choices.Chance 60 then TBool else result ()) ]
+        else
+            []
+
+    let variableTypes = scalars @ scalars @ List.map _.Result declaredRecords
+
+    {
+        Roles = declared
+        Records = declaredRecords
+        Scalars = scalars
+        Constants =
+            [
+                "LIMIT", TInt
+                "TOKEN", token
+                if choices.Chance 30 then
+                    "FIRST", TRole "Alpha"
+            ]
+        Pure =
+            optional Form.Pure 15 "lookup"
+            @ (if hasDigests then [ externOf "hash" digest ] else [])
+        Reads =
+            optional Form.Reads 10 "peek"
+            @ (if hasDigests then [ externOf "save" digest ] else [])
+        Stateful = [ externOf "apply" (result ()) ]
+        Nodes =
+            choices.Weighted [ 6, [ "Beta"; "Alpha" ]; 3, [ "Alpha" ]; 1, [ "Beta" ] ]
+            |> List.map (fun role -> role, variables choices variableTypes)
+    }
+
+/// The fault model, and the MODEL's FAULTY.
+let private faults (choices: Choices) (schema: Schema) : string list * string list =
+    let isAlone = schema.Nodes |> List.forall (fst >> (=) "Beta")
+    let others = (roleOf schema "Alpha").Members.Length > 1 || schema.Nodes.Length > 1
+
+    let isByzantine =
+        isAlone || choices.Awaits [ Position.Lies ] || (others && choices.Chance 45)
+
+    let clauses =
+        [
+            if isByzantine then
+                "A BYZANTINE AT MOST 1;"
+            if choices.Awaits [ Position.Citing ] || choices.Chance 20 then
+                choices.Pick [ "A CRASH AT MOST 1;"; "B CRASH;" ]
+        ]
+
+    [
+        if not clauses.IsEmpty then
+            $"""FAULTS {{ {String.concat " " clauses} }}"""
+    ],
+    [
+        if isByzantine && (isAlone || choices.Chance 25) then
+            "FAULTY = { a_1 };"
+    ]
+
+let private declarations (schema: Schema) : string list =
+    let externs (kind: string) (all: Signature list) : string list =
+        [
+            for f in all -> $"EXTERN {kind}{show f.Result} {call f.Name (parameters f.Parameters)};"
+        ]
+
+    [
+        for role in schema.Roles do
+            match role.Parent with
+            | Some parent -> $"ROLE {role.Name} {role.Set} SUBSET OF {parent};"
+            | None -> $"ROLE {role.Name} {role.Set};"
+        "ENUM Colour { Red, Blue } TYPE Token; DURATION tick; DURATION tock;"
+        for name, t in schema.Constants do
+            $"CONST {show t} {name};"
+        for r in schema.Records do
+            $"""RECORD {r.Name} {{ {parameters r.Parameters |> List.map (fun p -> p + "; ") |> String.concat ""}}}"""
+        if List.contains digest schema.Scalars then
+            "TYPE Digest; EXTERN RESTORES restore(Digest state);"
+        yield! externs "" schema.Stateful
+        yield! externs "READS " schema.Reads
+        yield! externs "PURE " schema.Pure
+    ]
+
+let private functions (scope: Scope) : string list * Scope =
+    let choices = scope.Choices
+
+    if
+        choices.Awaits [ Position.Function ]
+        || needs choices [ Form.Function ]
+        || choices.Chance 25
+    then
+        let f = Nodes.signature scope "fun" (if choices.Chance 60 then TBool else TInt)
+        let inner = enter Position.Function scope
+
+        let isClosed =
+            not (needs choices [ Form.Pure ])
+            && (needs choices [ Form.Function ] || choices.Chance 60)
+
+        // The goal of this position is reached only if the FUNCTION is called.
+        if choices.Awaits [ Position.Function ] then
+            choices.Pending.Add(focusOn choices (Construct.Expression Form.Function, Position.Invariant))
+
+        [
+            Nodes.declareFunction
+                (if isClosed then
+                     { inner with Rights = Set.empty }
+                 else
+                     inner)
+                f
+        ],
+        { scope with
+            Functions = [ f ]
+            Closed = if isClosed then [ f ] else []
+        }
+    else
+        [], scope
+
+let private nodes (scope: Scope) : string list =
+    let choices, schema = scope.Choices, scope.Schema
+
+    if choices.Awaits [ Position.NodeFunction ] then
+        choices.Pending.Add(focusOn choices (Construct.Expression Form.NodeFunction, Position.Assignment))
+
+    [
+        for role, _ in schema.Nodes do
+            let isLast = role = fst (List.last schema.Nodes)
+
+            let published =
+                schema.Records
+                |> List.filter (fun _ -> choices.Chance(if isLast then 85 else 10))
+
+            let isCrowded = (roleOf schema role).Members.Length > 1 && schema.Nodes.Length > 1
+            yield! Nodes.node scope role published (if isCrowded then 1 else 2 + choices.Below 2)
+    ]
+
+let private model (scope: Scope) (items: string list) : string list =
+    [
+        "MODEL m {"
+        for role in scope.Schema.Roles do
+            $"""{role.Set} = {{ {String.concat ", " role.Members} }};"""
+        "Token = { tok1, tok2, tok3 }; LIMIT = 1; TOKEN = tok1;"
+        if List.contains ("FIRST", TRole "Alpha") scope.Schema.Constants then
+            "FIRST = a_1;"
+        yield! items
+        "}"
+    ]
+
+/// The source text of the seed's program. It has one MODEL, the invariant `Probes`, and often the property `Live`.
+/// A few seeds give a text that does not type-check.
+let generate (seed: int) : string =
+    let choices = Choices seed
+
+    for i in 0 .. goalsPerProgram - 1 do
+        let index =
+            (int64 seed * int64 goalsPerProgram + int64 i) * 7919L % int64 pairs.Length
+
+        choices.Pending.Add(focusOn choices pairs[int index])
+
+    let schema = schemaOf choices
+
+    let isLive =
+        choices.Awaits [ Position.Temporal; Position.Until; Position.Citing ]
+        || choices.Chance 35
+
+    let faultModel, faulty = faults choices schema
+
+    let helpers, scope =
+        functions
+            {
+                Choices = choices
+                Schema = schema
+                Rights = Set.empty
+                Within = []
+                Locals = []
+                Variables = []
+                Role = ""
+                Issuer = None
+                Functions = []
+                NodeFunctions = []
+                Closed = []
+            }
+
+    let behaviour = nodes scope
+
+    let inputs =
+        [
+            for found in Regex.Matches(String.concat " " behaviour, @"INPUT (\w+)") -> found.Groups[1].Value
+        ]
+
+    [
+        "PROGRAM T"
+        yield! declarations schema
+        yield! faultModel
+        yield! helpers
+        if choices.Awaits [ Position.Assume ] then
+            $"ASSUME {Expressions.root (enter Position.Assume scope) TBool 1} || TRUE;"
+        yield! behaviour
+        Properties.probes scope
+        if isLive then
+            Properties.temporal scope inputs
+        yield! model scope (faulty @ Properties.restrictions scope inputs)
+    ]
+    |> String.concat "\n"
+
+/// The typed program of a text, or its first error.
+let typed (text: string) : Result<Model.Tree.Program, string> =
+    let firstError (diagnostics: Diagnostic list) : string option =
+        diagnostics
+        |> List.tryFind Diagnostic.isError
+        |> Option.map (fun d -> $"{d.Code} {d.Span.StartLine}:{d.Span.StartColumn} {d.Message}")
+
+    let tree, syntax = Syntax.Parser.parseProgram "T.mommie" text
+
+    match tree, firstError syntax with
+    | Some parsed, None ->
+        match Typing.Typing.check parsed with
+        | Some program, _ -> Ok program
+        | None, diagnostics -> Error(defaultArg (firstError diagnostics) "")
+    | _, error -> Error(defaultArg error "")

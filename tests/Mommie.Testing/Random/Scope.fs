@@ -1,0 +1,213 @@
+/// The state of the generator: its random choices, the declarations, and the names in scope.
+module internal Mommie.Testing.Random.Scope
+
+open System
+open System.Collections.Generic
+open Mommie.Core.Model.Types
+open Mommie.Testing.Random.Constructs
+
+/// A name with its type.
+type Named = string * Type
+
+/// A function, procedure, port or record.
+type Signature =
+    {
+        Name: string
+        Parameters: Named list
+        Result: Type
+    }
+
+/// A role and its members in the MODEL.
+type Role =
+    {
+        Name: string
+        Set: string
+        Members: string list
+        Parent: string option
+    }
+
+/// What the program declares.
+type Schema =
+    {
+        Roles: Role list
+        Records: Signature list
+        /// the scalar types that this program uses, repeated by weight
+        Scalars: Type list
+        Constants: Named list
+        Pure: Signature list
+        Reads: Signature list
+        Stateful: Signature list
+        /// the variables of each NODE, by role
+        Nodes: (string * Named list) list
+    }
+
+/// The program's only enum.
+let colour: Type = TEnum "Colour"
+
+/// An opaque type whose values the MODEL lists.
+let token: Type = TOpaque "Token"
+
+/// An opaque type that only EXTERNs return.
+let digest: Type = TOpaque "Digest"
+
+/// A construct that must be generated in a position: directly, or in a pattern that stands there.
+type Focus =
+    {
+        Construct: Construct
+        Position: Position
+        /// the part of that pattern
+        Part: Position option
+    }
+
+/// The seeded choices for one program. Each program favours some constructs and omits others (swarm testing), so that
+/// rare combinations occur together.
+[<Sealed>]
+type Choices(seed: int) =
+    let random = Random seed
+    let tastes = Dictionary<obj, int>()
+    let mutable names = 0
+
+    /// Goals that are still to be generated.
+    member val Pending: List<Focus> = List()
+
+    /// Percentage of partial operations that are left unguarded.
+    member val Recklessness: int = (if random.Next 8 = 0 then 25 else 0)
+
+    /// A number from 0 to `bound - 1`.
+    member _.Below(bound: int) : int = random.Next bound
+
+    /// True with this probability.
+    member _.Chance(percent: int) : bool = random.Next 100 < percent
+
+    /// One of the items.
+    member _.Pick(items: 'a list) : 'a = items[random.Next items.Length]
+
+    /// One of the items, if there is any.
+    member this.TryPick(items: 'a list) : 'a option =
+        if items.IsEmpty then None else Some(this.Pick items)
+
+    /// One of the items, in proportion to its weight.
+    member _.Weighted(items: (int * 'a) list) : 'a =
+        let rec find (left: int) (rest: (int * 'a) list) : 'a =
+            match rest with
+            | (weight, _) :: more when left >= weight -> find (left - weight) more
+            | _ -> snd rest.Head
+
+        find (random.Next(List.sumBy fst items)) items
+
+    /// This program's multiplier for the weight of a construct.
+    member this.Taste(construct: obj) : int =
+        if not (tastes.ContainsKey construct) then
+            tastes[construct] <- this.Pick [ 0; 1; 1; 2; 6 ]
+
+        tastes[construct]
+
+    /// A name that is used nowhere else.
+    member _.Fresh(prefix: string) : string =
+        names <- names + 1
+        prefix + string names
+
+    /// Whether a pending goal is in one of the positions.
+    member this.Awaits(positions: Position list) : bool =
+        this.Pending.Exists(fun focus -> List.contains focus.Position positions)
+
+    /// Takes the first pending goal that fits.
+    member this.Take(fits: Focus -> bool) : Focus option =
+        let found = Seq.tryFind fits this.Pending
+        found |> Option.iter (this.Pending.Remove >> ignore)
+        found
+
+/// What an expression or statement may use.
+type Scope =
+    {
+        Choices: Choices
+        Schema: Schema
+        Rights: Set<Right>
+        /// the enclosing positions, innermost first
+        Within: Position list
+        /// innermost first
+        Locals: Named list
+        /// repeated by weight
+        Variables: Named list
+        Role: string
+        Issuer: Type option
+        Functions: Signature list
+        NodeFunctions: Signature list
+        /// FUNCTIONs that call no EXTERN, for where that is forbidden
+        Closed: Signature list
+    }
+
+    /// Whether the scope has the right.
+    member this.May(right: Right) : bool = this.Rights.Contains right
+
+/// The scope of a position, with the names of the given one.
+let enter (position: Position) (scope: Scope) : Scope =
+    { scope with
+        Rights = rights position
+        Within = position :: scope.Within
+    }
+
+/// The scope with more local names.
+let bind (names: Named list) (scope: Scope) : Scope =
+    { scope with
+        Locals = names @ scope.Locals
+    }
+
+/// The fields of a record or of its univalent part; none for other types.
+let fieldsOf (schema: Schema) (t: Type) : Named list =
+    let declared (name: string) : Named list =
+        (schema.Records |> List.find (fun r -> r.Name = name)).Parameters
+
+    match t with
+    | TRecord name -> declared name
+    | TPart(name, kept) -> declared name |> List.filter (fun (field, _) -> List.contains field kept)
+    | _ -> []
+
+/// The role of this name.
+let roleOf (schema: Schema) (name: string) : Role =
+    schema.Roles |> List.find (fun r -> r.Name = name)
+
+/// Whether the scope can build a value of the type.
+let rec canBuild (scope: Scope) (t: Type) : bool =
+    match t with
+    | TPart _
+    | TBottom -> false
+    | TRecord _ ->
+        fieldsOf scope.Schema t
+        |> List.forall (fun (_, field) -> field = TOption t || canBuild scope field)
+    | TSet inner
+    | TSeq inner
+    | TOption inner -> canBuild scope inner
+    | TMap(key, value) -> canBuild scope key && canBuild scope value
+    | TTuple items -> List.forall (canBuild scope) items
+    | TOpaque _ -> t = token || scope.May Right.Pure
+    | TBool
+    | TInt
+    | TString
+    | TPrincipal
+    | TRole _
+    | TEnum _ -> true
+
+/// A random type over these scalars.
+let typeOver (choices: Choices) (scalars: Type list) (compoundPercent: int) : Type =
+    let scalar () : Type = choices.Pick scalars
+
+    if choices.Chance compoundPercent then
+        choices.Weighted
+            [
+                4, TSet(scalar ())
+                2, TOption(scalar ())
+                1, TSeq(scalar ())
+                1, TMap(scalar (), scalar ())
+                1, TTuple [ scalar (); scalar () ]
+            ]
+    else
+        scalar ()
+
+/// Applies a name to arguments.
+let call (name: string) (arguments: string list) : string =
+    $"""{name}({String.concat ", " arguments})"""
+
+/// A parameter list.
+let parameters (names: Named list) : string list =
+    names |> List.map (fun (name, t) -> $"{show t} {name}")

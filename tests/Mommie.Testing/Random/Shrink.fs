@@ -1,0 +1,177 @@
+/// Shrinks a program while a test keeps failing on it.
+module Mommie.Testing.Random.Shrink
+
+open Mommie.Core.Model
+open Mommie.Core.Model.Types
+open Mommie.Core.Model.Tree
+open Mommie.Testing.Random.Editing
+
+let private omissions (items: 'a list) : 'a list list =
+    [ for i in 0 .. items.Length - 1 -> List.removeAt i items ]
+
+let private simplerExprs (e: Expr) : Expr list =
+    let nodes =
+        match e.Node, e.Type with
+        | SeqLiteral items, _ -> List.map SeqLiteral (omissions items)
+        | SetLiteral items, _ -> List.map SetLiteral (omissions items)
+        | _, TBool -> [ BoolLiteral true; BoolLiteral false ]
+        | _, TInt -> [ IntLiteral 0L; IntLiteral 1L ]
+        | _, TSet(TRole role) -> [ RoleSet role ]
+        | _ -> []
+
+    List.map (make e.Type) nodes
+    @ (Walk.all e
+       |> Seq.tail
+       |> Seq.filter (fun inner -> inner.Type = e.Type)
+       |> List.ofSeq)
+
+let private simplerPatterns (p: Pattern) : Pattern list =
+    [
+        { p with Where = [] }
+        { p with Is = [] }
+        { p with Issuer = AnyIssuer }
+        { p with Auditor = NoAuditor }
+        for i in 0 .. p.Fields.Length - 1 do
+            { p with
+                Fields = List.updateAt i Univalent p.Fields
+            }
+    ]
+    |> List.filter ((<>) p)
+
+let private simplerStatements (s: Statement) : Statement list list =
+    let publishing (p: Publish) : Statement list =
+        [ { s with Node = PublishStatement p } ]
+
+    []
+    :: match s.Node with
+       | If(_, a, b) -> [ a; b ]
+       | ForEach(_, _, inner) -> [ inner ]
+       | PublishStatement p ->
+           [
+               publishing { p with Until = None }
+               publishing { p with Citing = [] }
+               publishing
+                   { p with
+                       Auditors = make (TSet TPrincipal) NoOneSet
+                   }
+           ]
+       | _ -> []
+
+let private simplerTransitions (t: Transition) : Transition list list =
+    [
+        []
+        [ { t with Where = None } ]
+        [ { t with Unless = None; Delay = None } ]
+        [ { t with Picks = [] } ]
+        [ { t with On = None } ]
+        for patterns in omissions t.When do
+            [ { t with When = patterns } ]
+    ]
+
+/// The programs in which one part is replaced by one of its alternatives, outermost parts first.
+let private replacements
+    (alternatives: 'a -> 'b list)
+    (same: 'a -> 'b)
+    (edit: ('a -> 'b) -> Edit)
+    (p: Program)
+    : Program seq =
+    let sites = ResizeArray<'a>()
+
+    let note (part: 'a) : 'b =
+        sites.Add part
+        same part
+
+    program (edit note) p |> ignore
+
+    seq {
+        for site in sites.Count - 1 .. -1 .. 0 do
+            for alternative in alternatives sites[site] do
+                let visited = ref -1
+
+                let replace (part: 'a) : 'b =
+                    visited.Value <- visited.Value + 1
+                    if visited.Value = site then alternative else same part
+
+                program (edit replace) p
+    }
+
+let private simplerModels (m: Model) : Model list =
+    [
+        { m with Bounds = [] }
+        { m with GlobalBounds = [] }
+        { m with Lies = [] }
+        { m with Timely = None }
+        { m with Faulty = None }
+        { m with Inputs = [] }
+        for externs in omissions m.Externs do
+            { m with Externs = externs }
+        for i, (role, members) in List.indexed m.Principals do
+            if members.Length > 1 then
+                { m with
+                    Principals = List.updateAt i (role, List.take (members.Length - 1) members) m.Principals
+                }
+    ]
+
+let private simplerNodes (n: Node) : Node list =
+    [
+        yield { n with Init = None }
+        yield { n with Inputs = [] }
+        yield { n with Outputs = [] }
+        for variables in omissions n.Variables -> { n with Variables = variables }
+        for functions in omissions n.Functions -> { n with Functions = functions }
+    ]
+
+let private simplerDeclarations (p: Program) : Program seq =
+    seq {
+        for properties in omissions p.Properties -> { p with Properties = properties }
+        for assumptions in omissions p.Assumptions -> { p with Assumptions = assumptions }
+        for faults in omissions p.Faults -> { p with Faults = faults }
+        for m in List.collect simplerModels p.Models -> { p with Models = [ m ] }
+        for nodes in omissions p.Nodes -> { p with Nodes = nodes }
+        for functions in omissions p.Functions -> { p with Functions = functions }
+        for externs in omissions p.Externs -> { p with Externs = externs }
+
+        for i, n in List.indexed p.Nodes do
+            for simpler in simplerNodes n ->
+                { p with
+                    Nodes = List.updateAt i simpler p.Nodes
+                }
+    }
+
+let private passes: (Program -> Program seq) list =
+    [
+        replacements simplerTransitions List.singleton (fun f -> { keep with Transition = f })
+        replacements simplerStatements List.singleton (fun f -> { keep with Statement = f })
+        simplerDeclarations
+        replacements simplerPatterns id (fun f -> { keep with Pattern = f })
+        replacements simplerExprs id (fun f -> { keep with Expr = f })
+    ]
+
+/// Applies one pass until it has tried every candidate. It goes on where it was, since earlier candidates have failed.
+let rec private apply
+    (fails: Program -> bool)
+    (skipped: int)
+    (current: Program)
+    (pass: Program -> Program seq)
+    : Program =
+    let length = (Source.print current).Length
+
+    let accept (index: int, candidate: Program) : (int * Program) option =
+        let text = if index < skipped then "" else Source.print candidate
+
+        if text <> "" && text.Length < length then
+            Programs.typed text
+            |> Result.toOption
+            |> Option.filter fails
+            |> Option.map (fun p -> index, p)
+        else
+            None
+
+    match pass current |> Seq.indexed |> Seq.tryPick accept with
+    | Some(index, smaller) -> apply fails index smaller pass
+    | None -> current
+
+/// A program for which `fails` is true and which no single step makes shorter. `fails` must be true of the given one.
+let rec shrink (fails: Program -> bool) (start: Program) : Program =
+    let smaller = List.fold (apply fails 0) start passes
+    if smaller = start then start else shrink fails smaller

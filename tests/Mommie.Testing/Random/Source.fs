@@ -1,0 +1,198 @@
+/// A typed program as source text, for the rewrites and the shrinker.
+module Mommie.Testing.Random.Source
+
+open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+
+let private commas (items: string list) : string = String.concat ", " items
+
+let private declared (b: Binder) : string = $"{Types.show b.Type} {b.Name}"
+
+let private signature (name: string) (parameters: Binder list) : string =
+    $"{name}({commas (List.map declared parameters)})"
+
+/// Parenthesised unless that is plainly needless.
+let private operand (program: Program) (e: Expr) : string =
+    if (Walk.children e).IsEmpty then
+        Show.expr program e
+    else
+        $"({Show.expr program e})"
+
+let rec private citation (program: Program) (c: Citation) : string =
+    match c with
+    | CitePattern p -> Show.pattern program p
+    | CiteForall(generators, inner) ->
+        let ranges =
+            [ for g in generators -> $"{g.Binder.Name} IN {operand program g.Source}" ]
+
+        $"FORALL {commas ranges} : {citation program inner}"
+
+let private publish (program: Program) (p: Publish) : string =
+    [
+        $"PUBLISH [ME, {Show.expr program p.Verifiers}, {Show.expr program p.Auditors}] {Show.expr program p.Record}"
+        for until in Option.toList p.Until do
+            $"UNTIL {Show.pattern program until}"
+        if not p.Citing.IsEmpty then
+            $"CITING {commas (List.map (citation program) p.Citing)}"
+    ]
+    |> String.concat " "
+
+let rec private block (program: Program) (body: Statement list) : string =
+    body |> List.map (statement program) |> String.concat " "
+
+and private statement (program: Program) (s: Statement) : string =
+    let show = Show.expr program
+
+    let apply (name: string) (arguments: Expr list) : string =
+        $"{name}({commas (List.map show arguments)})"
+
+    match s.Node with
+    | LocalValue(b, e) -> $"{declared b} <- {show e};"
+    | LocalExtern(b, f, arguments) -> $"{declared b} <- {apply f arguments};"
+    | CallExtern(f, arguments) -> $"{apply f arguments};"
+    | Assign(x, e) -> $"{x} <- {show e};"
+    | AssignAt(x, key, e) -> $"{x}[{show key}] <- {show e};"
+    | If(c, a, []) -> $"IF ({show c}) {{ {block program a} }}"
+    | If(c, a, b) -> $"IF ({show c}) {{ {block program a} }} ELSE {{ {block program b} }}"
+    | ForEach(b, source, inner) -> $"FOREACH ({b.Name} IN {operand program source}) {{ {block program inner} }}"
+    | PublishStatement p -> publish program p + ";"
+    | Emit(output, arguments) -> $"EMIT {apply output arguments};"
+    | Assert e -> $"ASSERT {show e};"
+    | Retire p -> $"RETIRE {Show.pattern program p};"
+
+let private clauses (program: Program) (t: Transition) : string list =
+    let duration (d: Delay) : string =
+        d.Duration + (d.Times |> Option.fold (fun _ e -> " * " + operand program e) "")
+
+    [
+        for input, arguments in Option.toList t.On do
+            $"ON {input}({commas (List.map (fun (b: Binder) -> b.Name) arguments)})"
+        for i, p in List.indexed t.When do
+            (if i = 0 && t.On.IsNone then "WHEN " else "ANDWHEN ") + Show.pattern program p
+        for g in t.Picks do
+            $"FOR {declared g.Binder} IN {operand program g.Source}"
+        for e in Option.toList t.Where do
+            $"WHERE {Show.expr program e}"
+        match t.Unless, t.Delay with
+        | Some p, Some d -> $"UNLESS {Show.pattern program p} WITHIN {duration d}"
+        | _, Some d -> (if d.IsPeriodic then "EVERY " else "AFTER ") + duration d
+        | _, None -> ()
+    ]
+
+/// The transition, with its body moved to a PROCEDURE if asked and if the types of its names can be written.
+let private transition (program: Program) (extracts: bool) (t: Transition) : string list =
+    let head = String.concat " " ($"  TRANSITION {t.Name}" :: clauses program t)
+
+    let names =
+        instanceBinders t @ List.collect patternBinders t.When |> List.distinctBy _.Name
+
+    if extracts && not (names |> List.exists _.Type.IsTPart) then
+        [
+            $"""  PROCEDURE {signature ("body" + t.Name) names} @@{{ {block program t.Body} @@}}"""
+            $"{head} @@{{ body{t.Name}({commas (List.map (fun (b: Binder) -> b.Name) names)}); @@}}"
+        ]
+    else
+        [ $"{head} @@{{ {block program t.Body} @@}}" ]
+
+let private func (program: Program) (f: Function) : string =
+    $"FUNCTION {Types.show f.Result} {signature f.Name f.Parameters} = {Show.expr program f.Body};"
+
+let private setOf (program: Program) (role: string) : string =
+    (program.Roles |> List.find (fun r -> r.Name = role)).Set
+
+let private node (program: Program) (extracts: bool) (n: Node) : string list =
+    [
+        yield $"NODE {n.Role} IN {setOf program n.Role} {{"
+        for v in n.Variables do
+            let ghost = if v.Ghost then "GHOST " else ""
+            yield $"  {ghost}VAR {Types.show v.Type} {v.Name} <- {Show.expr program v.Initial};"
+        for port in n.Inputs -> $"  INPUT {signature port.Name port.Parameters};"
+        for port in n.Outputs -> $"  OUTPUT {signature port.Name port.Parameters};"
+        for f in n.Functions -> "  " + func program f
+        for body in Option.toList n.Init -> $"  INIT @@{{ {block program body} @@}}"
+        yield! List.collect (transition program extracts) n.Transitions
+        yield "}"
+    ]
+
+let private property (program: Program) (p: Property) : string =
+    [
+        (if p.IsInvariant then "INVARIANT " else "PROPERTY ") + p.Name
+        if not p.Fair.IsEmpty then
+            "FAIR " + commas p.Fair
+        if not p.Timely.IsEmpty then
+            "EVENTUALLY TIMELY " + commas p.Timely
+        ": " + Show.expr program p.Formula
+    ]
+    |> String.concat " "
+
+let private model (program: Program) (m: Model) : string =
+    let show = Show.expr program
+
+    [
+        for role, members in m.Principals -> $"{setOf program role} = {{ {commas members} }};"
+        for name, values in m.Carriers -> $"{name} = {{ {commas values} }};"
+        for name, e in m.Constants -> $"{name} = {show e};"
+        for e in Option.toList m.Faulty -> $"FAULTY = {show e};"
+        yield $"INT {show m.Ints};"
+        for _, input, e in List.distinctBy (fun (_, input, _) -> input) m.Inputs -> $"INPUT {input} AT MOST {show e};"
+        for input, only, e in m.InputsOf -> $"INPUT {input} AT MOST {show e} FOR {show only};"
+        for e in Option.toList m.Longest -> $"SEQ AT MOST {show e};"
+        for e in Option.toList m.Deepest -> $"DEPTH {show e};"
+        for e in List.distinct (List.map snd m.Bounds) @ m.GlobalBounds -> $"BOUND {show e};"
+        for l in m.Lies do
+            let conditions =
+                l.Conditions |> List.map (fun e -> $"WHERE {show e};") |> String.concat " "
+
+            yield $"LIES {l.Record} {l.Binder.Name} {{{{ {conditions} }}}}"
+        for d in m.Externs -> $"{d.Name}({commas (List.map (fun (b: Binder) -> b.Name) d.Parameters)}) = {show d.Body};"
+        if m.ExternFree then
+            yield "EXTERN FREE;"
+        for t in Option.toList m.Timely do
+            yield $"""TIMELY {commas t.Durations}{(if t.Except > 0L then $" EXCEPT {t.Except}" else "")};"""
+    ]
+    |> String.concat " "
+    |> sprintf "MODEL %s { %s }" m.Name
+
+let private externOf (e: Extern) : string =
+    let kind =
+        match e.Kind with
+        | ExternKind.Stateful -> ""
+        | ExternKind.Reads -> "READS "
+        | ExternKind.Restores -> "RESTORES"
+        | ExternKind.Pure -> "PURE "
+
+    $"""EXTERN {kind}{e.Result |> Option.fold (fun _ t -> Types.show t) ""} {signature e.Name e.Parameters};"""
+
+let private fault (program: Program) (f: Fault) : string =
+    let most = f.AtMost |> Option.fold (fun _ e -> " AT MOST " + Show.expr program e) ""
+    $"""{setOf program f.Role} {(if f.Kind.IsByzantine then "BYZANTINE" else "CRASH")}{most};"""
+
+let private write (extracts: bool) (program: Program) : string =
+    [
+        yield $"PROGRAM {program.Name}"
+        for r in program.Roles do
+            yield $"""ROLE {r.Name} {r.Set}{r.Parent |> Option.fold (fun _ p -> " SUBSET OF " + setOf program p) ""};"""
+        for c in program.Constants -> $"CONST {Types.show c.Type} {c.Name};"
+        for e in program.Assumptions -> $"ASSUME {Show.expr program e};"
+        if not program.Faults.IsEmpty then
+            yield $"""FAULTS {{ {program.Faults |> List.map (fault program) |> String.concat " "} }}"""
+        for name in program.OpaqueTypes -> $"TYPE {name};"
+        for e in program.Enums -> $"ENUM {e.Name} {{ {commas e.Members} }}"
+        for name in program.Durations -> $"DURATION {name};"
+        yield! List.map externOf program.Externs
+        for r in program.Records do
+            yield $"""RECORD {r.Name} {{ {r.Fields |> List.map (fun f -> declared f + "; ") |> String.concat ""}}}"""
+        yield! List.map (func program) program.Functions
+        yield! List.collect (node program extracts) program.Nodes
+        yield! List.map (property program) program.Properties
+        yield! List.map (model program) program.Models
+    ]
+    |> String.concat "\n"
+
+/// The text of a program. Its PROCEDUREs are inlined, and its MODELs check every property.
+let print (program: Program) : string = write false program
+
+/// The same with the bodies of transitions as PROCEDUREs.
+let printWithProcedures (program: Program) : string = write true program
