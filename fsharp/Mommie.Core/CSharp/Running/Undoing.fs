@@ -226,13 +226,81 @@ type private Finder(program: Program, node: Node) =
             | BinaryOp.LessEqual -> f.Left = text e || (isBelow && f.Right = text e)
             | _ -> false)
 
-    /// Each expression in it that may have no value, and why.
+    let isSome (known: Known) (o: Expr) : bool =
+        known.Facts
+        |> Set.exists (fun f ->
+            f.Left = text o
+            && ((f.Relation = BinaryOp.NotEqual && f.Right = "NIL")
+                || (f.Relation = BinaryOp.Equal && f.Right.StartsWith "SOME(")))
+
+    /// Whether the key of a comprehension is made of the names of all its generators.
+    let hasDistinctKeys (e: Expr) : bool =
+        match e.Node with
+        | MapComprehension(key, _, qualifiers) ->
+            let parts = if key.Node.IsTuple then Walk.children key else [ key ]
+
+            let isPart (b: Binder) : bool =
+                parts |> List.exists (fun p -> p.Node = Local b.Name)
+
+            qualifiers
+            |> List.forall (fun q ->
+                match q with
+                | Generate g -> isPart g.Binder
+                | Condition _ -> true
+                | FromKnown p
+                | FromPublished p -> key.Node.IsTuple && List.forall isPart (patternBinders p))
+        | _ -> false
+
+    /// Only a number that a Byzantine node may have chosen is expected to overflow.
+    let overflow (known: Known) (e: Expr) : string option =
+        match e.Node with
+        | Binary((BinaryOp.Add | BinaryOp.Subtract | BinaryOp.Multiply) as op, a, b) ->
+            [ a; b ]
+            |> List.tryFind (fun x -> isOffered known x && not (isBounded known (op = BinaryOp.Subtract) x))
+            |> Option.map (fun x -> $"{text x} may be any number that has 64 bits, and the result one that has more")
+        | _ -> None
+
+    /// Why the node may fail in this way, unless what is known rules it out.
+    let reason (known: Known) (e: Expr) (kind: ErrorKind) : string option =
+        let operand (index: int) : Expr = (Walk.children e)[index]
+        let unless (isSafe: bool) (why: string) : string option = if isSafe then None else Some why
+
+        match kind with
+        | ErrorKind.Overflow -> overflow known e
+        | ErrorKind.DivisionByZero -> unless (isNotZero known (operand 1)) $"{text (operand 1)} may be 0"
+        | ErrorKind.MissingKey ->
+            let m, k = operand 0, operand 1
+            unless (isKnown known BinaryOp.In (text k) (domain m) || hasEvery m k) $"{text m} may have no key {text k}"
+        | ErrorKind.DuplicateKey -> unless (hasDistinctKeys e) "two of its values may have one key"
+        | ErrorKind.IndexOutOfRange ->
+            let s = operand 0
+            let length = like s (BuiltinCall(Builtin.Len, [ s ]))
+            unless (isKnown known BinaryOp.Less (text (operand 1)) length) $"{text s} may be shorter"
+        | ErrorKind.ValueOfNil -> unless (isSome known (operand 0)) $"{text (operand 0)} may be NIL"
+        | ErrorKind.EmptyExtremum -> unless (isFilled known (operand 0)) $"{text (operand 0)} may be empty"
+        | ErrorKind.ChooseNotUnique -> Some "none may satisfy the condition, or several"
+        // Deliberate differences: no guard is recognised for these, so every range and computed quorum would be reported.
+        | ErrorKind.RangeTooLarge
+        | ErrorKind.EmptyQuorum -> None
+        // Only the checker raises these.
+        | ErrorKind.NoSuchVariable
+        | ErrorKind.OutsideUniverse
+        | ErrorKind.EmptyUniverse
+        | ErrorKind.UnrecordedResult
+        | ErrorKind.OrderDependence
+        | ErrorKind.RetiredStatement
+        | ErrorKind.InvalidModel
+        | ErrorKind.Misplaced -> None
+
+    /// Each expression in it that may be undefined, and why.
     let rec missing (known: Known) (e: Expr) : (Expr * string) list =
-        let inside = Walk.children e |> List.collect (missing known)
+        inside known e
+        @ (Failures.ofNode e
+           |> List.choose (reason known e)
+           |> List.map (fun why -> e, why))
 
-        let unless isSo why =
-            inside @ (if isSo then [] else [ e, why ])
-
+    /// The same of its parts, each with what is known when it is evaluated.
+    and inside (known: Known) (e: Expr) : (Expr * string) list =
         match e.Node with
         | Binary((BinaryOp.And | BinaryOp.Implies), a, b) -> missing known a @ missing (assume true a known) b
         | Binary(BinaryOp.Or, a, b) -> missing known a @ missing (assume false a known) b
@@ -243,63 +311,18 @@ type private Finder(program: Program, node: Node) =
         | Quantified(_, generators, body) ->
             (generators |> List.collect (fun g -> missing known g.Source))
             @ missing (List.fold generate known generators) body
-        | Choose(g, _) -> missing known g.Source @ [ e, "none may satisfy the condition, or several" ]
+        | Choose(g, _) -> missing known g.Source
         | SetComprehension(head, qualifiers) -> qualified known qualifiers [ head ]
-        | MapComprehension(key, value, qualifiers) ->
-            let names =
-                qualifiers
-                |> List.choose (fun q ->
-                    match q with
-                    | Generate g -> Some g.Binder.Name
-                    | _ -> None)
-
-            let isKey =
-                match key.Node with
-                | Local k -> names = [ k ]
-                | Tuple parts -> names |> List.forall (fun n -> parts |> List.exists (fun p -> p.Node = Local n))
-                | _ -> false
-
-            qualified known qualifiers [ key; value ]
-            @ (if isKey then
-                   []
-               else
-                   [ e, "two of its values may have one key" ])
-        | MapLiteral items ->
-            let keys = items |> List.map (fst >> text)
-            let literal = items |> List.forall (fun (k, _) -> Set.isEmpty (Walk.localNames k))
-            unless (items.Length < 2 || (literal && List.distinct keys = keys)) "two of its values may have one key"
-        // A statement for which a pattern has no value does not match it.
+        | MapComprehension(key, value, qualifiers) -> qualified known qualifiers [ key; value ]
+        // A statement for which a pattern is undefined does not match it.
         | ExprNode.Known _ -> []
-        | MapAt(m, k) ->
-            unless (isKnown known BinaryOp.In (text k) (domain m) || hasEvery m k) $"{text m} may have no key {text k}"
-        | SeqAt(s, i) ->
-            let length = like s (BuiltinCall(Builtin.Len, [ s ]))
-            unless (isKnown known BinaryOp.Less (text i) length) $"{text s} may be shorter"
-        | BuiltinCall(Builtin.Value, [ o ]) ->
-            let isSome =
-                known.Facts
-                |> Set.exists (fun f ->
-                    f.Left = text o
-                    && ((f.Relation = BinaryOp.NotEqual && f.Right = "NIL")
-                        || (f.Relation = BinaryOp.Equal && f.Right.StartsWith "SOME(")))
+        | _ ->
+            let parts = Walk.children e
 
-            unless isSome $"{text o} may be NIL"
-        | BuiltinCall((Builtin.Min | Builtin.Max), [ s ]) -> unless (isFilled known s) $"{text s} may be empty"
-        | Binary((BinaryOp.Divide | BinaryOp.Modulo), _, d) -> unless (isNotZero known d) $"{text d} may be 0"
-        | Binary((BinaryOp.Add | BinaryOp.Subtract | BinaryOp.Multiply) as op, a, b) ->
-            match
-                [ a; b ]
-                |> List.tryFind (fun x -> isOffered known x && not (isBounded known (op = BinaryOp.Subtract) x))
-            with
-            | Some x -> unless false $"{text x} may be any number that has 64 bits, and the result one that has more"
-            | None -> inside
-        | CallFunction(name, args) ->
-            inside
-            @ called known e (program.Functions |> List.find (fun f -> f.Name = name)) args
-        | CallNodeFunction(_, name, args) ->
-            inside
-            @ called known e (node.Functions |> List.find (fun f -> f.Name = name)) args
-        | _ -> inside
+            List.collect (missing known) parts
+            @ (Failures.callee program e
+               |> Option.toList
+               |> List.collect (fun f -> called known e f parts))
 
     and qualified known qualifiers heads =
         match qualifiers with

@@ -10,38 +10,56 @@ open Mommie.Core.Tla.Scope
 
 type private MExpr = Mommie.Core.Model.Tree.Expr
 
-/// Whether evaluating the expression may end with an error; FUNCTIONs are looked into.
-let mayFail (program: Program) (e: MExpr) =
-    let rec fails (seen: Set<string>) (e: MExpr) =
-        Walk.all e
-        |> Seq.exists (fun e ->
-            match e.Node with
-            | MapAt _
-            | SeqAt _
-            | ExprNode.Choose _
-            | CallPure _
-            | CallReads _ -> true
-            // Liars have no variables.
-            | NodeVariable(_, role, _) ->
-                program.Faults
-                |> List.exists (fun f -> f.Role = role && f.Kind = FaultKind.Byzantine)
-            | Binary((BinaryOp.Divide | BinaryOp.Modulo), _, { Node = IntLiteral n }) -> n = 0L
-            | Binary((BinaryOp.Divide | BinaryOp.Modulo), _, _)
-            | BuiltinCall((Builtin.Min | Builtin.Max | Builtin.Value), _) -> true
-            | CallFunction(name, _) ->
-                not (seen.Contains name)
-                && program.Functions
-                   |> List.exists (fun f -> f.Name = name && fails (seen.Add name) f.Body)
-            | CallNodeFunction(role, name, _) ->
-                not (seen.Contains name)
-                && program.Nodes
-                   |> List.exists (fun n ->
-                       n.Role = role
-                       && n.Functions
-                          |> List.exists (fun f -> f.Name = name && fails (seen.Add name) f.Body))
-            | _ -> false)
+/// Whether some member of the role may be Byzantine.
+let private mayBeByzantine (program: Program) (role: string) : bool =
+    let rec root (name: string) : string =
+        program.Roles
+        |> List.tryPick (fun r -> if r.Name = name then r.Parent else None)
+        |> Option.fold (fun _ parent -> root parent) name
 
-    fails Set.empty e
+    program.Faults
+    |> List.exists (fun f -> f.Kind = FaultKind.Byzantine && root f.Role = root role)
+
+/// Whether TLC must be made to raise the error.
+let private isRaised (program: Program) (e: MExpr) (kind: ErrorKind) : bool =
+    match kind with
+    // Deliberate differences: TLC's integers have 32 bits, and it has its own limit on the size of a set.
+    | ErrorKind.Overflow
+    | ErrorKind.RangeTooLarge -> false
+    // TLC evaluates neither traces nor invalid programs.
+    | ErrorKind.UnrecordedResult
+    | ErrorKind.InvalidModel
+    | ErrorKind.Misplaced -> false
+    | ErrorKind.NoSuchVariable ->
+        match e.Node with
+        | NodeVariable(_, role, _) -> mayBeByzantine program role
+        | _ -> true
+    | ErrorKind.DivisionByZero
+    | ErrorKind.MissingKey
+    | ErrorKind.DuplicateKey
+    | ErrorKind.IndexOutOfRange
+    | ErrorKind.ValueOfNil
+    | ErrorKind.EmptyExtremum
+    | ErrorKind.ChooseNotUnique
+    | ErrorKind.EmptyQuorum
+    | ErrorKind.OutsideUniverse
+    | ErrorKind.EmptyUniverse
+    | ErrorKind.OrderDependence
+    | ErrorKind.RetiredStatement -> true
+
+/// Whether evaluating the expression may end with an error; FUNCTIONs are looked into.
+let mayFail (program: Program) (e: MExpr) : bool =
+    Failures.exists program (isRaised program) e
+
+/// The same, except for a quorum whose size is a constant of the MODEL. That fails for every candidate or for none, so candidates may be pruned.
+let mayFailForSome (program: Program) (e: MExpr) : bool =
+    let hasConstantSizes (e: MExpr) : bool =
+        Failures.patternsOf e
+        |> List.choose Failures.quorumSize
+        |> List.forall Walk.isClosed
+
+    e
+    |> Failures.exists program (fun e kind -> isRaised program e kind && not (kind.IsEmptyQuorum && hasConstantSizes e))
 
 /// Operators that have a value only where their arguments do.
 let private strict =

@@ -49,7 +49,10 @@ let private relaxed (t: Translator) (s: Scope) (e: MExpr) (name: string) : Expr 
             } as p) ->
         let relax (f: FieldConstraint) : FieldConstraint =
             match f with
-            | Equals value when not (Evaluated.mayFail s.Emission.Program value) && uses name (t.Expr s value) ->
+            | Equals value when
+                not (Evaluated.mayFailForSome s.Emission.Program value)
+                && uses name (t.Expr s value)
+                ->
                 Univalent
             | other -> other
 
@@ -76,7 +79,7 @@ let rec translate (t: Translator) (s: Scope) (e: MExpr) : Condition =
     let condition (whole: Expr) (shape: Shape) : Condition =
         {
             Whole = whole
-            MayFail = Evaluated.mayFail s.Emission.Program e
+            MayFail = Evaluated.mayFailForSome s.Emission.Program e
             Shape = shape
         }
 
@@ -116,7 +119,7 @@ and private inlined
 
     if
         not (List.exists isRecord args)
-        || List.exists (Evaluated.mayFail s.Emission.Program) args
+        || List.exists (Evaluated.mayFailForSome s.Emission.Program) args
     then
         None
     else

@@ -33,7 +33,10 @@ let conjuncts (program: Program) (models: Model list) (record: string) : Conjunc
                     Binder = restriction.Binder.Name
                     Condition = condition
                     Reads = reads
-                    IsSeparable = mask <> -1L && reads.Length = 1 && not (Evaluated.mayFail program condition)
+                    IsSeparable =
+                        mask <> -1L
+                        && reads.Length = 1
+                        && not (Evaluated.mayFailForSome program condition)
                 }
     ]
 

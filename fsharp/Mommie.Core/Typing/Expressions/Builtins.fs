@@ -12,23 +12,6 @@ open Mommie.Core.Typing.References
 module S = Mommie.Core.Syntax.Tree
 module M = Mommie.Core.Model.Tree
 
-let private arityOf (b: S.Builtin) : int =
-    match b with
-    | S.Builtin.Count
-    | S.Builtin.Min
-    | S.Builtin.Max
-    | S.Builtin.Len
-    | S.Builtin.Domain
-    | S.Builtin.Some
-    | S.Builtin.Value
-    | S.Builtin.Order
-    | S.Builtin.Honest
-    | S.Builtin.Correct -> 1
-    | S.Builtin.Append
-    | S.Builtin.Concat -> 2
-    | S.Builtin.Slice
-    | S.Builtin.Get -> 3
-
 /// Types `COUNT(S)` and its like.
 let builtin
     (ctx: Context)
@@ -42,7 +25,8 @@ let builtin
     let parents = ctx.Symbols.Parents
     let made t args = made span t (M.BuiltinCall(b, args))
 
-    let name, arity = Mommie.Core.Syntax.Spelling.builtinName b, arityOf b
+    let row = Mommie.Core.Model.BuiltinTable.row b
+    let name, arity = row.Name, row.Arity
 
     let unexpected (e: M.Expr) what mend =
         if not (isError e.Type) then

@@ -132,20 +132,26 @@ let private extension (scope: Scope) (e: Expr) (extended: Expr) : Entry list =
         linear scope e extended "may copy" (Some "Extend a variable only in an assignment to itself.")
 
 let private ofBuiltin (scope: Scope) (e: Expr) (builtin: Builtin) (args: Expr list) : Entry list =
-    match builtin, args with
-    | (Builtin.Min | Builtin.Max), [ s ] when not (cachesExtremes scope s) ->
+    let first = List.head args
+
+    match (BuiltinTable.row builtin).Cost with
+    | BuiltinTable.Cost.Extremum when not (cachesExtremes scope first) ->
         let fix =
-            storage s
+            storage first
             |> Option.map (fun name -> $"Keep the result in a variable, and update it along with {name}.")
 
-        linear scope e s "visits" fix
-    | Builtin.Order, [ s ] -> linear scope e s "sorts" None
-    | Builtin.Slice, _ -> linear scope e e "copies" (Some "Slice a constant number of items, or keep them in a MAP.")
-    | Builtin.Append, [ s; _ ] -> extension scope e s
-    | Builtin.Concat, [ s; added ] -> extension scope e s @ linear scope e added "copies" None
-    | Builtin.Domain, [ { Type = TSeq _ } as s ] ->
-        linear scope e s "builds the indices of" (Some $"Compare the index with 0 and LEN({words scope s}).")
-    | _ -> []
+        linear scope e first "visits" fix
+    | BuiltinTable.Cost.Sorts -> linear scope e first "sorts" None
+    | BuiltinTable.Cost.CopiesResult ->
+        linear scope e e "copies" (Some "Slice a constant number of items, or keep them in a MAP.")
+    | BuiltinTable.Cost.Extends -> extension scope e first
+    | BuiltinTable.Cost.Concatenates -> extension scope e first @ linear scope e (List.last args) "copies" None
+    | BuiltinTable.Cost.Keys when first.Type.IsTSeq ->
+        linear scope e first "builds the indices of" (Some $"Compare the index with 0 and LEN({words scope first}).")
+    | BuiltinTable.Cost.Extremum
+    | BuiltinTable.Cost.Keys
+    | BuiltinTable.Cost.Constant
+    | BuiltinTable.Cost.PropertiesOnly -> []
 
 let private ofBinary (scope: Scope) (e: Expr) (op: BinaryOp) (a: Expr) (b: Expr) : Entry list =
     match op with

@@ -61,22 +61,8 @@ let determinedBeside (variables: Set<string>) (names: Set<string>) (e: Expr) =
 /// The same where no variable has one value.
 let determined names e = determinedBeside Set.empty names e
 
-/// Evaluation cannot fail, whatever the variables are: reads, constructors, unions.
-let rec total (e: Expr) =
-    match e.Node with
-    | MapAt _
-    | SeqAt _
-    | Choose _
-    | CallFunction _
-    | CallNodeFunction _
-    | CallPure _
-    | CallReads _
-    | Unary(UnaryOp.Negate, _)
-    | BuiltinCall((Builtin.Min | Builtin.Max | Builtin.Value | Builtin.Honest | Builtin.Correct), _)
-    | Binary((BinaryOp.Add | BinaryOp.Subtract | BinaryOp.Multiply | BinaryOp.Divide | BinaryOp.Modulo | BinaryOp.Range),
-             _,
-             _) -> false
-    | _ -> List.forall total (Walk.children e)
+/// Evaluation cannot fail, whatever the variables are.
+let total (e: Expr) : bool = Failures.isTotal e
 
 /// Whether the expression is the variable.
 let isVariable v (e: Expr) =
