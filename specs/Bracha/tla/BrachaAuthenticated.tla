@@ -10,6 +10,7 @@ CONSTANTS
   f,                 \* CONST Int, BrachaAuthenticated.mommie:7
   SENDER,            \* CONST Node, BrachaAuthenticated.mommie:8
   Value,             \* TYPE Value
+  Placements,        \* the sets of Byzantine principals that are tried
   AtMost_broadcast,  \* how often each Node.broadcast may be called
   ANYONE             \* the top of the auditor sets
 
@@ -77,7 +78,7 @@ SentInitial(n, i2) ==
 \* The first state.
 
 Init ==
-  /\ byz \in AllowedByz
+  /\ byz \in Placements
   /\ sent = [self \in N \ byz |-> {}]
   /\ echoed = [self \in N \ byz |-> {}]
   /\ delivered = [self \in N \ byz |-> {}]

@@ -20,4 +20,6 @@ MC_Value == {a, b}
 
 MC_AtMost_broadcast == 1
 
+MC_Placements == AllowedByz
+
 ==============================================================================

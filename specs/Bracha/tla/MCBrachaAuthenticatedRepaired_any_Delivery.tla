@@ -1,0 +1,25 @@
+------------- MODULE MCBrachaAuthenticatedRepaired_any_Delivery --------------
+\* MODEL any of BrachaAuthenticatedRepaired.mommie:61, PROPERTY Delivery
+EXTENDS BrachaAuthenticatedRepaired_Delivery
+
+CONSTANTS
+  n1,
+  n2,
+  n3,
+  n4,
+  a,
+  b
+
+MC_N == {n1, n2, n3, n4}
+
+MC_f == 1
+
+MC_SENDER == n1
+
+MC_Value == {a, b}
+
+MC_AtMost_broadcast == 1
+
+MC_Delivery == TRUE => Delivery
+
+==============================================================================
