@@ -86,14 +86,16 @@ let tokenKind (mechanism: Mechanisms.Mechanism) : TokenKind option =
 /// A code for each receiver, and a signature, as the file uses them already.
 type private Kinds = { Code: string; Signature: string }
 
+/// The mechanisms that the file's lines name; none if it has errors.
+let private usesOf (program: Program) (file: string) (tree: Deployment) : Mommie.Proof.Deployment.Use list =
+    match fst (resolve program (file, tree)) with
+    | Some(d, _) -> d.Authentication @ d.NonRepudiation |> List.collect snd
+    | None -> []
+
 let private kinds (program: Program) (file: string) (tree: Deployment) : Kinds =
     let uses =
-        match fst (resolve program (file, tree)) with
-        | Some(d, _) ->
-            d.Authentication @ d.NonRepudiation
-            |> List.collect snd
-            |> List.filter (fun u -> u.Mechanism.Covers.Count = List.length Mechanisms.allCovers)
-        | None -> []
+        usesOf program file tree
+        |> List.filter (fun u -> u.Mechanism.Covers.Count = List.length Mechanisms.allCovers)
 
     let first (kind: TokenKind) otherwise =
         uses
@@ -349,6 +351,21 @@ let sentence (m: Remedy) : string =
            + " then proved)."
        | ProvesAll -> " (tried: the whole deployment is then proved).")
 
+/// What a mechanism costs per statement, the cheapest first.
+[<RequireQualifiedAccess>]
+type private Cost =
+    | NoToken
+    | Mac
+    | SignatureOrAttestation
+
+let private costOf (mechanism: Mechanisms.Mechanism) : Cost =
+    match mechanism.Evidence with
+    | Mechanisms.OnChannel -> Cost.NoToken
+    | Mechanisms.Token(made, check) when made = check -> Cost.Mac
+    | Mechanisms.Token _
+    | Mechanisms.Attested _
+    | Mechanisms.AttestedBySet _ -> Cost.SignatureOrAttestation
+
 /// Of a deployment that is proved: the mechanisms for which a cheaper one would do, each by itself, and the lines without which
 /// everything is proved just as well. Remarks, for nothing is wrong.
 let excess
@@ -365,14 +382,11 @@ let excess
         | Some after -> after.Verdict = DeploymentVerdict.Proved
         | None -> false
 
-    // What a statement costs by it: nothing, a code for each receiver, or more. It decides what is tried and nothing else, so
-    // that a mechanism of one's own counts as dear.
-    let cost (u: MechanismUse) =
-        match u with
-        | Chosen(n, _, _) when n.Text = "Plain" -> 0
-        | Chosen(n, _, _) when n.Text.Contains "HMAC" || n.Text.StartsWith "BLAKE2" -> 1
-        | Chosen _
-        | Open _ -> 2
+    let resolved = lazy (usesOf program r.File tree)
+
+    let isCheaperThan (written: MechanismUse) (cost: Cost) : bool =
+        resolved.Value
+        |> List.exists (fun u -> Span.same u.Span (useSpan written) && cost < costOf u.Mechanism)
 
     let leaveOut what (span: Span) =
         {
@@ -406,7 +420,8 @@ let excess
                     else
                         for u in uses do
                             let cheaper =
-                                [ "Plain", 0; "HMAC-SHA256", 1 ] |> List.filter (fun (_, c) -> c < cost u)
+                                [ "Plain", Cost.NoToken; "HMAC-SHA256", Cost.Mac ]
+                                |> List.filter (snd >> isCheaperThan u)
 
                             match cheaper |> List.tryFind (fun (m, _) -> proved (exchange u m)) with
                             | Some(m, _) ->

@@ -37,6 +37,7 @@ let private aboutNothing =
             "intake"
             "verifiers"
             "auditors"
+            "given.another"
             "given.auditor"
             "given.shown"
             "given.party"
