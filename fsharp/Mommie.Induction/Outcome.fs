@@ -4,6 +4,7 @@ module Mommie.Induction.Outcome
 open System
 open System.Threading
 open Mommie.Core.Text
+open Mommie.Core.Model
 open Mommie.Checking.Sample
 
 /// Something to prove of every reachable state.
@@ -87,6 +88,17 @@ type Proof =
         ImpossibleSteps: string list
     }
 
+/// An unproved formula that excludes the first state of a counterexample.
+[<RequireQualifiedAccess>]
+type Suggestion =
+    /// the prover has not looked for a run that violates it
+    | Invariant of name: string
+    /// it holds in every sampled state
+    | Lemma of text: string
+
+/// How many suggestions a report shows.
+let mostSuggestions: int = 3
+
 /// A step from a state that satisfies the lemmas to one that violates a claim. The first state may be unreachable.
 type Counterexample =
     {
@@ -106,8 +118,8 @@ type Counterexample =
         Changes: string list
         /// what is false afterwards, with the values of its quantified names
         Violated: string
-        /// unproved formulas that exclude the state before the step; they may be false
-        Suggestions: string list
+        /// the INVARIANTs first
+        Suggestions: Suggestion list
     }
 
 /// A construct that the translation replaced by an arbitrary value.
@@ -138,6 +150,26 @@ type Verdict =
     | Proved of Proof
     | Undecided of Failure
 
+/// A limit on integers that proofs assume is never exceeded.
+[<RequireQualifiedAccess>]
+type Limit =
+    | Overflow
+    /// `a .. b` has at most a million members
+    | RangeSize
+
+/// An operation that a Byzantine node may be able to push beyond a limit.
+type Hazard =
+    {
+        Limit: Limit
+        Operation: Tree.Expr
+        /// the operand that depends on a Byzantine statement
+        Operand: Tree.Expr
+        /// otherwise it lacks a lower bound
+        LacksUpperBound: bool
+        /// the pattern that accepts that statement
+        Source: Tree.Pattern
+    }
+
 /// The answer to a request.
 type Result =
     {
@@ -145,4 +177,6 @@ type Result =
         Verdicts: (Claim * Verdict * TimeSpan) list
         /// the derived lemmas of all proofs, for `Lemmas.Stored`
         StoredLemmas: string
+        /// of the whole program, whatever the claims
+        Hazards: Hazard list
     }

@@ -33,7 +33,7 @@ let private supplyOf
     (lemmas: Lemmas)
     : Supply.Supply =
     match lemmas with
-    | Lemmas.WrittenOnly -> Supply.Supply(steps, written, [])
+    | Lemmas.WrittenOnly -> Supply.Supply(steps, written, [], ClauseSearch.Samples(lazy [||]))
     | Lemmas.Stored text ->
         let stored =
             [
@@ -41,7 +41,7 @@ let private supplyOf
                     candidate steps (Origin.Stored lemma.Template) lemma.From 10 lemma.Formula
             ]
 
-        Supply.Supply(steps, written @ stored, [])
+        Supply.Supply(steps, written @ stored, [], ClauseSearch.Samples(lazy [||]))
     | Lemmas.Inferred collect ->
         let texts =
             termsOf problem.System
@@ -58,7 +58,7 @@ let private supplyOf
             Provenance.lemmasOf problem.System
             |> List.map (candidate steps Origin.Provenance "" 28)
 
-        Supply.Supply(steps, written @ provenance, Supply.searchesOf problem samples)
+        Supply.Supply(steps, written @ provenance, Supply.searchesOf problem samples, samples)
 
 let private limited (cancel: CancellationToken) (limit: TimeSpan) : CancellationTokenSource =
     let source = CancellationTokenSource.CreateLinkedTokenSource cancel
@@ -122,7 +122,7 @@ let private conclude
 
     let verdict =
         try
-            reporter.VerdictOf goal.Candidate
+            reporter.VerdictOf(goal.Claim, goal.Candidate)
         with :? OperationCanceledException ->
             Verdicts.undecided (
                 if cancel.IsCancellationRequested then Obstacle.Interrupted
@@ -131,6 +131,16 @@ let private conclude
             )
 
     goal.Claim, verdict, goal.Clock.Elapsed
+
+/// Empty after an interruption. The time limit does not apply.
+let private hazards (problem: Problem) (cancel: CancellationToken) : Hazard list =
+    use session = new Session(problem)
+    problem.Stop <- cancel
+
+    try
+        Hazards.find session
+    with :? OperationCanceledException ->
+        []
 
 let private decide (sessions: Session list) (request: Request) (consistency: Certificates.Section) : Result =
     let problem = sessions.Head.Problem
@@ -168,6 +178,7 @@ let private decide (sessions: Session list) (request: Request) (consistency: Cer
     {
         Verdicts = verdicts
         StoredLemmas = reporter.StoredLemmas
+        Hazards = hazards problem request.Cancel
     }
 
 /// The invariants that the request names must exist.
@@ -183,6 +194,7 @@ let prove (solver: ISolver) (program: Program) (request: Request) : Result =
                     for claim in request.Claims -> claim, Verdicts.undecided obstacle, TimeSpan.Zero
                 ]
             StoredLemmas = StoredLemmas.print []
+            Hazards = []
         }
 
     try

@@ -96,7 +96,13 @@ let contradicted (subject: Subject) (first: string) (second: string) (question: 
             |> Convert.diagnostic
     }
 
-let private counterexample (c: Outcome.Counterexample) : InductionCounterexample =
+let private suggestion (refuted: Outcome.Claim list) (suggested: Outcome.Suggestion) : string option =
+    match suggested with
+    | Outcome.Suggestion.Invariant name when List.contains (Outcome.Claim.Invariant name) refuted -> None
+    | Outcome.Suggestion.Invariant text
+    | Outcome.Suggestion.Lemma text -> Some text
+
+let private counterexample (refuted: Outcome.Claim list) (c: Outcome.Counterexample) : InductionCounterexample =
     {
         Transition = Option.toObj c.Transition
         Span = Convert.span c.Span
@@ -109,7 +115,11 @@ let private counterexample (c: Outcome.Counterexample) : InductionCounterexample
         Lies = Convert.strings c.Lies
         Changes = Convert.strings c.Changes
         Violated = c.Violated
-        Suggestions = Convert.strings c.Suggestions
+        Suggestions =
+            c.Suggestions
+            |> List.choose (suggestion refuted)
+            |> List.truncate Outcome.mostSuggestions
+            |> Convert.strings
     }
 
 let private notInductive (options: ProveOptions) (subject: Subject) (failure: Outcome.Failure) : Diagnostic =
@@ -152,7 +162,13 @@ let private obstacle (options: ProveOptions) (subject: Subject) (failure: Outcom
         warning subject "MOM3203" $"the solver failed: {reason}"
         |> Diagnostic.withMend "Try another solver with --solver."
 
-let undecided (options: ProveOptions) (subject: Subject) (failure: Outcome.Failure) : ClaimReport =
+/// No `refuted` INVARIANT is suggested as a lemma.
+let undecided
+    (options: ProveOptions)
+    (refuted: Outcome.Claim list)
+    (subject: Subject)
+    (failure: Outcome.Failure)
+    : ClaimReport =
     { bare subject ProofVerdict.Undecided with
         Obstacle = Convert.diagnostic (obstacle options subject failure)
         Approximations =
@@ -160,7 +176,7 @@ let undecided (options: ProveOptions) (subject: Subject) (failure: Outcome.Failu
             |> List.map (fun a ->
                 Diagnostic.info "MOM3202" a.Span $"the prover replaced {a.Construct} with an arbitrary value")
             |> Convert.diagnostics
-        Counterexample = failure.Counterexample |> Option.map counterexample |> Option.toObj
+        Counterexample = failure.Counterexample |> Option.map (counterexample refuted) |> Option.toObj
     }
 
 /// A warning for each transition that one of the proofs shows to be disabled forever.
@@ -176,3 +192,27 @@ let impossibleSteps (program: Program) (proofs: Outcome.Proof list) : Diagnostic
                     Diagnostic.warning "MOM3205" transition.Span $"{name} can never fire, at any size"
                     |> Diagnostic.withMend "Check its trigger: the invariants may hold only because it is disabled."
     ]
+
+/// The warning that a Byzantine value reaches arithmetic.
+let hazard (program: Program) (found: Outcome.Hazard) : Diagnostic =
+    let show: Expr -> string = Mommie.Core.Semantics.Show.expr program
+    let operand = show found.Operand
+
+    let failure =
+        match found.Limit with
+        | Outcome.Limit.Overflow -> "can overflow"
+        | Outcome.Limit.RangeSize -> "can have more than a million members"
+
+    let extreme, bound, example =
+        if found.LacksUpperBound then
+            "large", "an upper", $"{operand} <= limit"
+        else
+            "negative", "a lower", $"{operand} >= 0"
+
+    Diagnostic.warning
+        "MOM3206"
+        found.Operation.Span
+        $"`{show found.Operation}` {failure}: a Byzantine node can make `{operand}` arbitrarily {extreme}"
+    |> Diagnostic.withRelated found.Source.Span $"the value comes from this {found.Source.Record}"
+    |> Diagnostic.withMend
+        $"Guard it with {bound} bound, such as `{example}`, or bound the field where {found.Source.Record} is received."

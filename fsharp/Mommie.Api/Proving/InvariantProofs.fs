@@ -99,6 +99,42 @@ let private proofsOf (result: Outcome.Result) : (Outcome.Claim * Outcome.Proof) 
         | Outcome.Verdict.Proved proof -> Some(claim, proof)
         | Outcome.Verdict.Undecided _ -> None)
 
+/// The INVARIANTs that counterexamples to induction suggest as lemmas.
+let private suggested (result: Outcome.Result) : Outcome.Claim list =
+    [
+        for _, verdict, _ in result.Verdicts do
+            match verdict with
+            | Outcome.Verdict.Proved _ -> ()
+            | Outcome.Verdict.Undecided failure ->
+                for suggestion in failure.Counterexample |> Option.toList |> List.collect _.Suggestions do
+                    match suggestion with
+                    | Outcome.Suggestion.Invariant name -> Outcome.Claim.Invariant name
+                    | Outcome.Suggestion.Lemma _ -> ()
+    ]
+
+/// Searches for violations of the open goals, and of the suggested INVARIANTs, which may not have been asked for.
+let private searchAgain
+    (job: Job)
+    (goals: Outcome.Claim list)
+    (result: Outcome.Result)
+    (known: Refutations.Found list)
+    : Refutations.Found list =
+    show job "searching for violations of the undecided claims"
+    let unasked = suggested result |> List.except goals |> without known
+
+    let refuted =
+        if unasked.IsEmpty then
+            known
+        else
+            known @ fst (Refutations.quick job.Cancel job.Source job.Typed unasked)
+
+    let rest =
+        without refuted (goals @ unasked)
+        |> List.except (proofsOf result |> List.map fst)
+
+    refuted
+    @ Refutations.thorough job.Cancel (job.Options.TimeLimit / SearchShare) job.Source job.Typed rest
+
 /// The prover's result, and the claims that runs refute. An error refutes even if its absence was not asked for.
 let private decide
     (job: Job)
@@ -116,15 +152,14 @@ let private decide
 
         let refuted = known @ quick
         let result = attempt job solver samples (without refuted claims)
-        let proved = proofsOf result |> List.map fst
 
-        if proved.Length = result.Verdicts.Length || job.Cancel.IsCancellationRequested then
+        if
+            (proofsOf result).Length = result.Verdicts.Length
+            || job.Cancel.IsCancellationRequested
+        then
             result, refuted
         else
-            show job "searching for violations of the undecided claims"
-            let rest = without refuted goals |> List.except proved
-            let budget = job.Options.TimeLimit / SearchShare
-            result, refuted @ Refutations.thorough job.Cancel budget job.Source job.Typed rest
+            result, searchAgain job goals result refuted
     else
         attempt job solver [] (without known claims), known
 
@@ -200,7 +235,8 @@ let private conclude
 
     let ofProver (claim: Outcome.Claim, verdict: Outcome.Verdict, time: TimeSpan) : ClaimReport =
         match verdict, opinions.TryFind claim with
-        | Outcome.Verdict.Undecided failure, _ -> ClaimReports.undecided job.Options (subject claim time) failure
+        | Outcome.Verdict.Undecided failure, _ ->
+            ClaimReports.undecided job.Options (refuted |> List.map _.Refutes) (subject claim time) failure
         | Outcome.Verdict.Proved _, Some(Confirmation.Opinion.Contradicts question) ->
             ClaimReports.contradicted (subject claim time) solver.Name second question
         | Outcome.Verdict.Proved proof, Some Confirmation.Opinion.Confirms ->
@@ -232,6 +268,7 @@ let private conclude
         Certificate = certificate job result accepted |> List.toArray
     },
     ClaimReports.impossibleSteps job.Typed (List.map snd accepted)
+    @ List.map (ClaimReports.hazard job.Typed) result.Hazards
     @ unconfirmed job second opinions
 
 /// The verdicts and the remarks on them; no verdicts if there is no solver. `known` claims are refuted already.

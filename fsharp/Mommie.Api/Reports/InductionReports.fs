@@ -37,7 +37,7 @@ type InductionCounterexample =
         Changes: IReadOnlyList<string>
         /// What is false after the step.
         Violated: string
-        /// Unproved formulas that exclude the state before the step. They may be false.
+        /// Unproved formulas that exclude the state before the step. No run that was tried violates them, but they may be false.
         Suggestions: IReadOnlyList<string>
     }
 

@@ -22,7 +22,7 @@ let searchesOf (problem: Problem) (samples: Samples) : FrameSearch list =
 
 /// Safe to use from several threads.
 [<Sealed>]
-type Supply(steps: GroundStep list, initial: Candidate list, searches: FrameSearch list) =
+type Supply(steps: GroundStep list, initial: Candidate list, searches: FrameSearch list, samples: Samples) =
     let known = Dictionary<Term, Candidate>()
     let mutable all: Candidate list = List.sortBy _.Cost initial
 
@@ -57,6 +57,7 @@ type Supply(steps: GroundStep list, initial: Candidate list, searches: FrameSear
         Hypotheses(most, fun _ -> all |> Seq.filter (fun found -> not found.HasFailed && select found))
 
     member _.All: Candidate list = all
+    member _.Samples: Samples = samples
     member _.CanSearch: bool = not searches.IsEmpty
     member _.Reconsider() : unit = searches |> List.iter _.Reconsider()
 

@@ -294,7 +294,7 @@ let private describe
     (session: Session)
     (claim: string)
     (duty: Duty)
-    (others: (string * Term) list)
+    (suggest: (Term -> bool) -> Suggestion list)
     (model: Model)
     : Counterexample =
     let description = Description(session.Problem, model.Structure)
@@ -355,24 +355,17 @@ let private describe
                    ""
                else
                    ", with " + String.concat ", " values)
-        Suggestions =
-            if duty.Step.Name.IsNone then
-                []
-            else
-                others
-                |> Seq.filter (snd >> isViolated)
-                |> Seq.map fst
-                |> Seq.truncate 3
-                |> List.ofSeq
+        Suggestions = if duty.Step.Name.IsNone then [] else suggest isViolated
     }
 
-/// A counterexample to the duty that satisfies the hypotheses of `resources`. `others` are candidates to suggest.
+/// A counterexample to the duty that satisfies the hypotheses of `resources`. `suggest` is given a test for
+/// the formulas that exclude it.
 let find
     (session: Session)
     (claim: string)
     (duty: Duty)
     (resources: Resource<Candidate> list)
-    (others: (string * Term) list)
+    (suggest: (Term -> bool) -> Suggestion list)
     : Counterexample option =
     smallestModel session duty resources
-    |> Option.map (describe session claim duty others)
+    |> Option.map (describe session claim duty suggest)

@@ -119,7 +119,7 @@ type Reporter
              |> List.filter snd
              |> List.choose (fst >> _.Name))
 
-    let proved (goal: Candidate) : Verdict =
+    let proved (claim: Claim) (goal: Candidate) : Verdict =
         let parts = scheduler.ProofOf goal
 
         let duties =
@@ -141,12 +141,46 @@ type Reporter
                 {
                     Lemmas = parts |> List.filter (fst >> _.Origin.IsNoErrors >> not) |> List.map lemmaOf
                     Needs =
-                        problem.System.Axioms
-                        |> List.choose _.Premise
-                        |> List.filter (fun premise -> List.contains premise needs)
+                        (problem.System.Axioms
+                         |> List.choose _.Premise
+                         |> List.filter (fun premise -> List.contains premise needs))
+                        @ IntegerLimits.premisesOf program claim
                     Script = script
                     ImpossibleSteps = impossibleSteps.Value
                 }
+
+    /// A sampled state that the time limit leaves unchecked counts as a violation.
+    let holdsInSamples (candidate: Candidate) : bool =
+        let probe = Evaluation.Probe(problem.Compiler false, [], [| candidate.Formula |])
+
+        let violation (structure: Structures.Structure) : unit option =
+            probe.At(structure, [||])
+
+            if problem.Stop.IsCancellationRequested || probe.Value 0 = ValueSome 0L then
+                Some()
+            else
+                None
+
+        supply.Samples.TryPick(System.Int32.MaxValue, violation).IsNone
+
+    /// The candidates that exclude a counterexample, without those that are known to be false.
+    let suggestions (candidates: Candidate list) (excludes: Term -> bool) : Suggestion list =
+        let failsInitially (candidate: Candidate) : bool =
+            scheduler.FailureOf candidate
+            |> Option.exists (fun (duty, _) -> duty.Step.Name.IsNone)
+
+        let written, derived =
+            candidates
+            |> List.filter (failsInitially >> not)
+            |> List.partition _.Origin.IsWritten
+
+        let excluding: Candidate list -> Candidate seq = Seq.filter (_.Formula >> excludes)
+
+        [
+            for invariant in excluding written -> Suggestion.Invariant(nameOf invariant)
+            for lemma in excluding derived |> Seq.filter holdsInSamples |> Seq.truncate mostSuggestions ->
+                Suggestion.Lemma(textOf lemma)
+        ]
 
     /// The counterexample satisfies the goal and the selected candidates.
     let counterexample (goal: Candidate) (select: Candidate -> bool) (duty: Duty) : (Duty * Counterexample) option =
@@ -154,22 +188,12 @@ type Reporter
             supply.All
             |> List.filter (fun other -> other <> goal && (other.HasFailed || not (select other)))
 
-        let suggestions =
-            [
-                for other in List.sortBy (fun (other: Candidate) -> not other.Origin.IsWritten) others ->
-                    (if other.Origin.IsWritten then
-                         nameOf other
-                     else
-                         textOf other),
-                    other.Formula
-            ]
-
         Counterexamples.find
             sessions.Head
             (nameOf goal)
             duty
             (Scheduler.resourcesFor duty (deepening (Scheduler.itself goal :: supply.Existing select)))
-            suggestions
+            (suggestions others)
         |> Option.map (fun found -> duty, found)
 
     let unproved (goal: Candidate) : Verdict =
@@ -205,11 +229,11 @@ type Reporter
             }
 
     /// Raises OperationCanceledException when the problem is stopped.
-    member _.VerdictOf(goal: Candidate) : Verdict =
+    member _.VerdictOf(claim: Claim, goal: Candidate) : Verdict =
         try
             match scheduler.FailureOf goal with
             | Some(_, Some reason) -> undecided (Obstacle.SolverFailed reason)
-            | _ when goal.IsEstablished -> proved goal
+            | _ when goal.IsEstablished -> proved claim goal
             | _ -> unproved goal
         with SolverException reason ->
             sessions |> List.iter _.Discard()

@@ -43,4 +43,12 @@ let entries: CatalogueEntry list =
              invariants may hold for the wrong reason."
             "TRANSITION Commit WHEN [R >= 2, ME, NOONE] Vote v WHERE v.yes @@{ @@}   (nobody votes yes)"
             "proving.md"
+        entry
+            "MOM3206"
+            "Byzantine value reaches arithmetic"
+            "Proofs assume that no integer overflows, but a Byzantine node can choose an operand of this operation. \
+             Integers have 64 bits and overflow is an evaluation error, so one statement may stop an honest node. \
+             Bound the value in a WHERE or an IF, or require it from a quorum that includes an honest node."
+            "WHEN [c C == 1, ME, NOONE] Request q @@{ next <- q.stamp + 1; @@}   (C is BYZANTINE)"
+            "proving.md, Overflow"
     ]
