@@ -16,6 +16,7 @@ open Mommie.Core.Semantics.View
 open Mommie.Core.Semantics.Evaluate
 open Mommie.Core.Semantics.Start
 open Mommie.Core.Semantics.Trace
+open Mommie.Checking
 
 /// A formula in negation normal form.
 type Formula =
@@ -68,7 +69,8 @@ let private eventually f =
     | Eventually _ -> f
     | _ -> Eventually f
 
-let private isTemporal (e: Expr) =
+/// Whether the expression contains ALWAYS, EVENTUALLY or LEADSTO.
+let isTemporal (e: Expr) : bool =
     Walk.exists
         (fun e ->
             match e.Node with
@@ -94,11 +96,79 @@ let private readsState (e: Expr) =
             | _ -> false)
         e
 
-/// Unfolds the negation of a property for the placement of faults of the state: what does not change along a run is evaluated in it.
-/// Raises `NoValue`, `Unsupported`.
+/// A value that an unfolding took from an initial state.
+type private Folded =
+    {
+        Evaluate: State -> Value
+        Value: Value
+    }
+
+/// The initial states that give the folded values, and so share an unfolding.
+type private Origin =
+    {
+        States: State list
+        Folded: Folded list
+    }
+
+/// The value of an expression that is constant along a run, given the values of its names.
+type private Fold = (string * Value) list -> Expr -> Value
+
+let private agrees (folded: Folded list) (state: State) : bool =
+    try
+        folded |> List.forall (fun f -> Value.Same(f.Evaluate state, f.Value))
+    with NoValue _ ->
+        false
+
+/// Runs `unfold` once for each class of initial states that agree on all that it folds.
+let private partition
+    (evaluate: (string * Value) list -> Expr -> State -> Value)
+    (origin: Origin)
+    (unfold: Fold -> 'a)
+    : (Origin * 'a) list =
+    let firstClass (first: State) (rest: State list) : (Origin * 'a) * State list =
+        let log = List<Folded>()
+
+        let result =
+            unfold (fun names e ->
+                let code = evaluate names e
+                let value = code first
+                log.Add { Evaluate = code; Value = value }
+                value)
+
+        let folded = List.ofSeq log
+        let alike, others = List.partition (agrees folded) rest
+
+        let found: Origin =
+            {
+                States = first :: alike
+                Folded = origin.Folded @ folded
+            }
+
+        (found, result), others
+
+    origin.States
+    |> List.unfold (fun states ->
+        match states with
+        | [] -> None
+        | first :: rest -> Some(firstClass first rest))
+
+/// The initial states within BOUND that have the same placement of faults as this one.
+let private initialStatesLike (started: Started) (state: State) : State list =
+    let within = StateConditions.bound started (context started)
+    let found = List<State>()
+
+    initial started [ state[Place.byz], state[Place.mayCrash] ] (fun s ->
+        if (within (Plain s)).IsTrue then
+            found.Add(Array.copy s))
+
+    List.ofSeq found
+
+/// Unfolds the negation of a property for the state's placement of faults, folding what is constant along a run. Such a value may differ between
+/// initial states, as a PURE EXTERN's does, so each case applies only to runs that start with the values it folded. Raises `NoValue`, `Unsupported`.
 let violations (started: Started) (state: State) (property: Expr) : Case list * Condition[] =
     let ctx = context started
     let conditions = List<Condition>()
+    let initialStates = initialStatesLike started state
 
     let evaluate (names: (string * Value) list) (e: Expr) : State -> Value =
         let scope = Scope None
@@ -115,44 +185,45 @@ let violations (started: Started) (state: State) (property: Expr) : Case list * 
 
             code ctx
 
-    let atom names wanted (e: Expr) =
-        let value = evaluate names e
+    let condition (wanted: bool) (holds: Condition) : Formula =
+        conditions.Add holds
+        Atom(conditions.Count - 1, wanted)
 
+    let atom (fold: Fold) names wanted (e: Expr) =
         if readsState e then
-            conditions.Add(fun s -> isTrue (value s))
-            Atom(conditions.Count - 1, wanted)
+            condition wanted (evaluate names e >> isTrue)
         else
-            Constant(isTrue (value state) = wanted)
+            Constant(isTrue (fold names e) = wanted)
 
-    let rec bindings names (generators: Generator list) : (string * Value) list list =
+    let rec bindings (fold: Fold) names (generators: Generator list) : (string * Value) list list =
         match generators with
         | [] -> [ names ]
         | g :: rest ->
-            (evaluate names g.Source state).Items
+            (fold names g.Source).Items
             |> List.ofArray
-            |> List.collect (fun v -> bindings ((g.Binder.Name, v) :: names) rest)
+            |> List.collect (fun v -> bindings fold ((g.Binder.Name, v) :: names) rest)
 
     // The formula that is true of a run exactly if `e` has the truth value.
-    let rec formula names wanted (e: Expr) : Formula =
+    let rec formula (fold: Fold) names wanted (e: Expr) : Formula =
         if not (isTemporal e) then
-            atom names wanted e
+            atom fold names wanted e
         else
             match e.Node with
-            | Unary(UnaryOp.Not, a) -> formula names (not wanted) a
-            | Binary(BinaryOp.And, a, b) -> both names wanted (a, wanted) (b, wanted)
-            | Binary(BinaryOp.Or, a, b) -> both names (not wanted) (a, wanted) (b, wanted)
-            | Binary(BinaryOp.Implies, a, b) -> both names (not wanted) (a, not wanted) (b, wanted)
+            | Unary(UnaryOp.Not, a) -> formula fold names (not wanted) a
+            | Binary(BinaryOp.And, a, b) -> both fold names wanted (a, wanted) (b, wanted)
+            | Binary(BinaryOp.Or, a, b) -> both fold names (not wanted) (a, wanted) (b, wanted)
+            | Binary(BinaryOp.Implies, a, b) -> both fold names (not wanted) (a, not wanted) (b, wanted)
             | ExprNode.Always a ->
-                let f = formula names wanted a
+                let f = formula fold names wanted a
                 if wanted then always f else eventually f
             | ExprNode.Eventually a ->
-                let f = formula names wanted a
+                let f = formula fold names wanted a
                 if wanted then eventually f else always f
             | LeadsTo(p, q) ->
                 if wanted then
-                    always (disj (formula names false p) (eventually (formula names true q)))
+                    always (disj (formula fold names false p) (eventually (formula fold names true q)))
                 else
-                    eventually (conj (formula names true p) (always (formula names false q)))
+                    eventually (conj (formula fold names true p) (always (formula fold names false q)))
             | Quantified(q, gs, body) ->
                 let join, unit =
                     if (q = Quantifier.Forall) = wanted then
@@ -160,10 +231,10 @@ let violations (started: Started) (state: State) (property: Expr) : Case list * 
                     else
                         disj, Constant false
 
-                bindings names gs
-                |> List.map (fun names -> formula names wanted body)
+                bindings fold names gs
+                |> List.map (fun names -> formula fold names wanted body)
                 |> List.fold join unit
-            | Let(b, value, body) -> formula ((b.Name, evaluate names value state) :: names) wanted body
+            | Let(b, value, body) -> formula fold ((b.Name, fold names value) :: names) wanted body
             | _ ->
                 raise (
                     Unsupported(
@@ -173,10 +244,10 @@ let violations (started: Started) (state: State) (property: Expr) : Case list * 
                 )
 
     // `a` decides alone where it can: `b` may have no value then (HONEST(p) => ... p.x ...).
-    and both names conjunction (a, wantedA) (b, wantedB) =
-        match formula names wantedA a with
+    and both (fold: Fold) names conjunction (a, wantedA) (b, wantedB) =
+        match formula fold names wantedA a with
         | Constant c when c <> conjunction -> Constant c
-        | f -> (if conjunction then conj else disj) f (formula names wantedB b)
+        | f -> (if conjunction then conj else disj) f (formula fold names wantedB b)
 
     let text (names: (string * Value) list) =
         names
@@ -187,23 +258,35 @@ let violations (started: Started) (state: State) (property: Expr) : Case list * 
                 Value = Data.ofValue started.World.Program v
             })
 
+    let startsIn (origin: Origin) : Formula =
+        if origin.States.Length = initialStates.Length then
+            Constant true
+        else
+            condition true (agrees origin.Folded)
+
     // The ways to violate it, apart for each binding of the names at its top.
-    let rec cases names (e: Expr) : Case list =
+    let rec cases (origin: Origin) names (e: Expr) : Case list =
+        let under (body: Expr) (bind: Fold -> (string * Value) list list) : Case list =
+            partition evaluate origin bind
+            |> List.collect (fun (origin, all) -> all |> List.collect (fun names -> cases origin names body))
+
         match e.Node with
         | Quantified(Quantifier.Forall, gs, body) when isTemporal body ->
-            bindings names gs |> List.collect (fun names -> cases names body)
-        | Binary(BinaryOp.And, a, b) -> cases names a @ cases names b
+            under body (fun fold -> bindings fold names gs)
+        | Binary(BinaryOp.And, a, b) -> cases origin names a @ cases origin names b
         | Binary(BinaryOp.Implies, a, b) when not (isTemporal a) && not (readsState a) ->
-            match atom names true a with
-            | Constant true -> cases names b
-            | _ -> []
-        | Let(b, value, body) when isTemporal body -> cases ((b.Name, evaluate names value state) :: names) body
+            under b (fun fold -> if isTrue (fold names a) then [ names ] else [])
+        | Let(b, value, body) when isTemporal body -> under body (fun fold -> [ (b.Name, fold names value) :: names ])
         | _ ->
-            match formula names false e with
-            | Constant false -> []
-            | f -> [ { Names = text names; Formula = f } ]
+            partition evaluate origin (fun fold -> formula fold names false e)
+            |> List.filter (fun (_, f) -> f <> Constant false)
+            |> List.map (fun (origin, f) ->
+                {
+                    Names = text names
+                    Formula = conj (startsIn origin) f
+                })
 
-    let found = cases [] property
+    let found = cases { States = initialStates; Folded = [] } [] property
     found, conditions.ToArray()
 
 /// One way to meet what is asked of the rest of the run: what must be true now, what is asked from the next state on, and which
