@@ -13,7 +13,8 @@ open Mommie.Checking.Reductions
 open Mommie.Checking.Result
 open Mommie.Checking.Search.Explore
 
-let private names (reductions: Set<Reduction>) =
+/// The names of the reductions, in the order in which summaries list them.
+let internal names (reductions: Set<Reduction>) =
     reductionNames
     |> List.filter (fun (r, _) -> reductions.Contains r)
     |> List.map snd
@@ -162,22 +163,6 @@ let private walksOnly (e: Explored) =
          | Some { Uncounted = true } -> "more than "
          | _ -> "")
         e.Distinct
-
-/// The warning about what a property asks and never comes up.
-let private neverAsked (model: Model) (u: Unmet) =
-    match u.Kind with
-    | UnmetKind.Condition ->
-        Diagnostic.warning
-            "MOM4016"
-            u.Span
-            $"{u.Property} holds in MODEL {model.Name} without being put to the test: {u.Text} is true in no state"
-    | UnmetKind.Members ->
-        Diagnostic.warning
-            "MOM4016"
-            u.Span
-            $"{u.Property} holds in MODEL {model.Name} without being put to the test: there is never a member for {u.Text}"
-    |> Diagnostic.withMend
-        "Let the MODEL get there: more calls, more members, wider bounds; or look for the transition that never fires."
 
 /// What to know of a run in which different delays are over: nothing orders them.
 let private unordered (program: Program) (v: Violation) : Diagnostic list =
@@ -440,7 +425,7 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
                 []
             elif walked.IsSome then
                 Option.toList walked
-            elif e.Stopped.IsSome || simulated then
+            elif e.Stopped.IsSome || simulated || options.SafetyOnly then
                 []
             else
                 plan.Temporal
@@ -483,14 +468,16 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
                 |> Option.defaultValue Verdict.Holds
 
         let unmet =
-            if verdict = Verdict.Holds then
-                e.Unmet @ (answers |> List.collect (fun (_, a) -> a.Unmet))
+            if verdict = Verdict.Holds && not options.SafetyOnly then
+                e.Unmet
+                @ (answers |> List.collect (fun (_, a) -> a.Unmet))
+                @ Search.EmptyLies.find started placements
             else
                 []
 
         let spent =
-            if verdict = Verdict.Holds then
-                SpentInstances.find started options.Cancel e.Sample
+            if verdict = Verdict.Holds && not options.SafetyOnly then
+                SpentInstances.find started options.Cancel e.Generated e.Sample
             else
                 []
 
@@ -573,7 +560,7 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
             Spent = spent
             Explosion =
                 e.Census
-                |> Option.filter (fun census -> violation.IsNone && not census.States.IsEmpty)
+                |> Option.filter (fun census -> violation.IsNone && not options.SafetyOnly && not census.States.IsEmpty)
                 |> Option.map (
                     explosion written started (searchedChoice |> Option.fold (fun _ c -> c.Searched) placements)
                 )
@@ -590,7 +577,7 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
                     @ (violation |> Option.toList |> List.map (complaint world.Model))
                     @ (violation |> Option.toList |> List.collect (unordered written))
                     @ silent
-                    @ (unmet |> List.map (neverAsked model))
+                    @ (unmet |> List.map (Search.VacuityWarnings.describe model))
                     @ oversized started
                 )
         }

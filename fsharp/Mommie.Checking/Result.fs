@@ -51,6 +51,8 @@ type Options =
         Manner: Manner
         /// explore everything even after a violation (then counts are comparable with `TLC -continue`); the first violation is reported
         ContinueAfterViolation: bool
+        /// look only for false invariants, failed ASSERTs and evaluation errors: no temporal property is searched, and no advice is given
+        SafetyOnly: bool
         /// take random walks beside a search that gets large, unless it counts all states
         WalksBeside: bool
         /// how many distinct states make a search large: the first walks come then, the next when there are four times as many
@@ -82,6 +84,7 @@ let defaults =
         MaxStates = None
         Manner = Manner.BreadthFirst
         ContinueAfterViolation = false
+        SafetyOnly = false
         WalksBeside = false
         WalksAfter = 50_000L
         AtOnce = 100_000
@@ -164,8 +167,14 @@ type Walked =
 type UnmetKind =
     /// the left side of `=>` or LEADSTO was never true
     | Condition
+    /// the left side of a `=>` outside ALWAYS and EVENTUALLY was false in every initial state
+    | InitialCondition
+    /// the left side of `=>` is a temporal formula, and false of every fair run
+    | TemporalCondition
     /// what a FORALL ranges over was always empty
     | Members
+    /// LIES admits no record of the type `Text`; `Property` is "LIES"
+    | Lies
 
 /// Something that a property asks about, and that came up in no state.
 type Unmet =
@@ -174,6 +183,8 @@ type Unmet =
         Kind: UnmetKind
         Text: string
         Span: Span
+        /// the part of the property that it makes vacuous, itself included
+        Scope: Span
     }
 
 /// What would let an instance that has fired do something else.
@@ -185,6 +196,8 @@ type SpentCause =
     | Issuer of string
     /// another state of the node
     | State
+    /// nothing new: the instance was disabled, and is enabled again
+    | Reenabled
 
 /// A transition of which an instance fired, and would do something else if it fired again.
 type Spent =

@@ -20,7 +20,8 @@ internal static class Expectations
             m.Violated?.Property,
             m.DistinctStates,
             m.Depth,
-            m.Coverage.Where(c => c.Fired == 0).Select(c => c.Transition).Order(StringComparer.Ordinal).ToList()
+            m.Coverage.Where(c => c.Fired == 0).Select(c => c.Transition).Order(StringComparer.Ordinal).ToList(),
+            Vacuous: [.. m.Vacuous.Order(StringComparer.Ordinal)]
         );
 
     /// <summary>The entry that expects of a deployment what was found.</summary>
@@ -82,6 +83,18 @@ internal static class Expectations
                 $"MODEL {found.Name}: expected {name} never to fire, but it does",
                 IsCount: true
             );
+        foreach (var difference in VacuityDifferences(expected, found))
+            yield return difference;
+    }
+
+    private static IEnumerable<Difference> VacuityDifferences(ModelEntry expected, ModelReport found)
+    {
+        if (expected.Vacuous is not { } recorded)
+            yield break;
+        foreach (var part in found.Vacuous.Except(recorded))
+            yield return new("MOM8115", $"MODEL {found.Name}: `{part}` has become vacuous", IsCount: true);
+        foreach (var part in recorded.Except(found.Vacuous))
+            yield return new("MOM8115", $"MODEL {found.Name}: `{part}` is no longer vacuous", IsCount: true);
     }
 
     /// <summary>What a deployment gives otherwise than expected.</summary>

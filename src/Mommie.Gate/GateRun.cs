@@ -12,6 +12,7 @@ internal sealed class GateRun(
     string directory,
     string solver,
     bool searchLong,
+    bool strict,
     IProgressDisplay progress,
     CancellationToken cancel
 )
@@ -168,7 +169,7 @@ internal sealed class GateRun(
         foreach (var model in observed.Report.Models)
         {
             if (entry.Models.FirstOrDefault(m => m.Name == model.Name) is { } expected)
-                Add(path, expected.Semantics ?? manifest.Semantics, Expectations.Differences(expected, model));
+                Compare(path, expected.Semantics ?? manifest.Semantics, expected, model);
             else
                 Find("MOM8108", manifest.Path, $"{entry.File}: MODEL {model.Name} is not listed, so nothing guards it");
         }
@@ -201,6 +202,28 @@ internal sealed class GateRun(
                 findings.AddRange(SecondOpinion.On(other, deployment, cancel));
         }
     }
+
+    private void Compare(string path, int semantics, ModelEntry expected, ModelReport found)
+    {
+        Add(path, semantics, Expectations.Differences(expected, found));
+        if (expected.Vacuous is null && found.Vacuous.Count > 0)
+            Older(path, $"MODEL {found.Name}: the manifest does not record that `{found.Vacuous[0]}` is vacuous");
+    }
+
+    private void RefuseVacuity(VerifyReport report, bool skipsLongModels) =>
+        findings.AddRange(
+            report.Vacuous.Select(part =>
+                Diagnostic.Create(
+                    "MOM4019",
+                    Severity.Error,
+                    SourceSpan.WholeFile(report.Program),
+                    $"no searched MODEL exercises `{part}`",
+                    skipsLongModels
+                        ? "Add a MODEL that does, remove it from the program, or search the long MODELs too with --long."
+                        : "Add a MODEL that does, or remove it from the program."
+                )
+            )
+        );
 
     // Null if the entry lists no proved invariants, or they cannot be checked; a finding then says why.
     private StoredProofs? ProofsOfInvariants(
@@ -419,6 +442,8 @@ internal sealed class GateRun(
                 d.Severity != Severity.Info && (d.Code != "MOM8005" || searched.Count == names.Count)
             )
         );
+        if (strict)
+            RefuseVacuity(report, leftOut.Count > 0);
 
         var tla = Work.Until(cancel, () => TlaEmitter.Emit(source, []));
         findings.AddRange(tla.Diagnostics.Where(d => d.Severity == Severity.Error && !report.Diagnostics.Contains(d)));
@@ -624,7 +649,7 @@ internal sealed class GateRun(
                 Severity.Error,
                 place is { StartLine: > 0 } ? place : SourceSpan.WholeFile(file),
                 message,
-                code is "MOM8103" or "MOM8104" or "MOM8106" or "MOM8107" or "MOM8108"
+                code is "MOM8103" or "MOM8104" or "MOM8106" or "MOM8107" or "MOM8108" or "MOM8115"
                     ? "If it is meant so, `mommie gate --update` records it."
                     : null
             )

@@ -44,6 +44,7 @@ internal sealed record ProgramEntry(
 /// <param name="Long">Whether it takes longer than a gate may: only <c>gate --long</c> searches it.</param>
 /// <param name="Semantics">Where it was not searched since: the number of the manifest that its counts come from.</param>
 /// <param name="Walks">Where its violation is too deep for a search: the random walks that find it. Only the verdict and the property are held then.</param>
+/// <param name="Vacuous">The parts of properties, and the LIES, that are vacuous in it; null if an earlier version wrote the entry.</param>
 internal sealed record ModelEntry(
     string Name,
     string Verdict,
@@ -53,7 +54,8 @@ internal sealed record ModelEntry(
     IReadOnlyList<string> NeverFired,
     bool Long = false,
     int? Semantics = null,
-    long? Walks = null
+    long? Walks = null,
+    IReadOnlyList<string>? Vacuous = null
 );
 
 /// <summary>What is expected of a deployment.</summary>

@@ -79,7 +79,19 @@ internal sealed class ManifestReader
     {
         if (Get(e, "walks") is not null)
             return Walked(e);
-        Keys(e, "a model", "name", "long", "semantics", "verdict", "violated", "distinctStates", "depth", "neverFired");
+        Keys(
+            e,
+            "a model",
+            "name",
+            "long",
+            "semantics",
+            "verdict",
+            "violated",
+            "distinctStates",
+            "depth",
+            "neverFired",
+            "vacuous"
+        );
         var name = String(e, "name", "a model");
         var verdict = Word(e, "verdict", $"model {name}", "holds", "violated");
         return new ModelEntry(
@@ -90,7 +102,8 @@ internal sealed class ManifestReader
             (int)Math.Clamp(Number(e, "depth", $"model {name}") ?? 0, 0, int.MaxValue),
             Strings(e, "neverFired", $"model {name}"),
             Flag(e, "long", $"model {name}"),
-            Semantics(e, $"model {name}")
+            Semantics(e, $"model {name}"),
+            Vacuous: Get(e, "vacuous") is null ? null : Strings(e, "vacuous", $"model {name}")
         );
     }
 

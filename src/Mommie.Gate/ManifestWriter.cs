@@ -47,6 +47,8 @@ internal static class ManifestWriter
                 json.WriteNumber("distinctStates", model.DistinctStates);
                 json.WriteNumber("depth", model.Depth);
                 Strings(json, "neverFired", model.NeverFired);
+                if (model.Vacuous is { } vacuous)
+                    Strings(json, "vacuous", vacuous);
             }
 
             json.WriteEndObject();

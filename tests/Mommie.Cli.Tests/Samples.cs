@@ -92,6 +92,8 @@ internal static class Samples
             [],
             [],
             1e-13,
+            [],
+            null,
             Violation
         );
 
@@ -117,6 +119,8 @@ internal static class Samples
             [],
             [],
             0,
+            [],
+            null,
             null
         );
 
@@ -142,6 +146,8 @@ internal static class Samples
             [],
             [],
             0,
+            [],
+            null,
             null
         );
 

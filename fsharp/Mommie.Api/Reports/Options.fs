@@ -34,6 +34,9 @@ type VerifyOptions() =
     /// The steps of a random walk at most, where nothing else is said.
     static member DefaultDepth = 100L
 
+    /// The default of `CrossCheckStates`.
+    static member DefaultCrossCheckStates = 250_000L
+
     /// The MODELs to check, by name; empty for all.
     member val Models: IReadOnlyList<string> = [||] with get, set
 
@@ -81,6 +84,12 @@ type VerifyOptions() =
 
     /// Whether what comes up in none of the MODELs checked leaves the program undecided.
     member val Strict = false with get, set
+
+    /// Whether each MODEL that holds is searched again with reductions off.
+    member val CrossCheck = false with get, set
+
+    /// The limit on the distinct states of each such search.
+    member val CrossCheckStates = VerifyOptions.DefaultCrossCheckStates with get, set
 
     /// Also prove the invariants for every size; null for no proofs.
     member val Prove: ProveOptions | null = null with get, set

@@ -182,6 +182,40 @@ type ModelSuggestion =
         Replaces: bool
     }
 
+/// How a search of the cross-check ended.
+type CrossCheckOutcome =
+    /// It visited every state and found no violation.
+    | Exhausted = 0
+    /// It found no violation before it stopped.
+    | Incomplete = 1
+    | Violated = 2
+
+/// One search with reductions off.
+type CrossCheckSearch =
+    {
+        /// The temporal property; null for the invariants, ASSERTs and evaluation errors.
+        Property: string | null
+        /// The reductions that were off, by name.
+        Off: IReadOnlyList<string>
+        Outcome: CrossCheckOutcome
+        /// Why it is incomplete; null otherwise.
+        Reason: string | null
+        DistinctStates: int64
+        /// Null for a temporal property.
+        Depth: System.Nullable<int>
+    }
+
+/// How far the cross-check of a MODEL got.
+type CrossCheckReport =
+    {
+        /// The limit on the distinct states of each search.
+        MaxStates: int64
+        /// Whether everything that the MODEL checks was confirmed with all reductions off.
+        Exhausted: bool
+        /// Empty if the first search left no *holds* to confirm.
+        Searches: IReadOnlyList<CrossCheckSearch>
+    }
+
 /// What was found out about one MODEL.
 type ModelReport =
     {
@@ -218,6 +252,10 @@ type ModelReport =
         Suggestions: IReadOnlyList<ModelSuggestion>
         /// The chance that the search took two different states for one.
         CollisionProbability: float
+        /// If the MODEL holds: what it does not exercise, as `VerifyReport.Vacuous` names it. Transitions are in `Coverage`.
+        Vacuous: IReadOnlyList<string>
+        /// Null unless a cross-check was requested.
+        CrossCheck: CrossCheckReport | null
         /// The first violation; null where there is none.
         Violated: Violation | null
     }

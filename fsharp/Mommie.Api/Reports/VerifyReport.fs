@@ -16,7 +16,7 @@ type VerifyReport =
         /// The verdicts for every size; null unless proofs were attempted.
         Induction: InductionReport | null
         /// What came up in none of the MODELs checked: transitions that never fired, left sides of `=>` and LEADSTO that were never true, members that
-        /// there never were.
+        /// there never were. Also each LIES that admits no record.
         Vacuous: IReadOnlyList<string>
         Interrupted: bool
     }

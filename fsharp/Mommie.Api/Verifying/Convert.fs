@@ -243,6 +243,13 @@ let private simulation (r: Result.ModelResult) : Simulation | null =
         }
     | _ -> null
 
+/// How reports and manifests name something that a MODEL does not exercise.
+let unmet (u: Result.Unmet) : string =
+    if u.Kind.IsLies then
+        $"LIES {u.Text}"
+    else
+        $"{u.Property}: {u.Text}"
+
 /// The result of a MODEL of the program in the text.
 let model
     (source: SourceText)
@@ -305,6 +312,8 @@ let model
             |> List.collect _.Suggestions
             |> list (fun s -> { Line = s.Line; Replaces = s.Replaces })
         CollisionProbability = r.CollisionProbability
+        Vacuous = r.Unmet |> List.map unmet |> List.distinct |> strings
+        CrossCheck = null
         Reason =
             match r.Verdict with
             | Result.Verdict.Undecided reason -> reason

@@ -112,7 +112,8 @@ let private naming (text: string) (program: Program) (t: Transition) (cause: Res
             else
                 None
         | _ -> None
-    | Result.SpentCause.State -> None
+    | Result.SpentCause.State
+    | Result.SpentCause.Reenabled -> None
 
 /// Replaces the transition's AFTER, if it has one.
 let private repeating (source: SourceText) (t: Transition) : Edit option =
@@ -225,6 +226,18 @@ let private message (s: Result.Spent) : string =
         $"{s.Transition} fires once for equal {record} statements of all issuers: that of another issuer would change the state, and is not used"
     | Result.SpentCause.State ->
         $"{s.Transition} fires once at a node, for ever: it would change the state again, and does not"
+    | Result.SpentCause.Reenabled ->
+        $"refraction blocks {s.Transition}: an instance that fired was disabled and is enabled again, and firing it would change the state"
+
+/// The fix to suggest if no edit was found to work.
+let private advice (cause: Result.SpentCause) : string =
+    match cause with
+    | Result.SpentCause.Record _
+    | Result.SpentCause.Issuer _
+    | Result.SpentCause.State ->
+        "Name what differs in the trigger: a record, an issuer (`p S == 1`) or a FOR. If once is meant, guard it with a flag that the body sets."
+    | Result.SpentCause.Reenabled ->
+        "If it should fire again, give each attempt a number, in the record or in a FOR. If once is meant, say so in WHERE, with a flag or set that the body updates."
 
 /// One warning for each transition that the searches or the text show to fire once, with a fix that was tried if one is known.
 let warnings
@@ -233,6 +246,8 @@ let warnings
     (searches: (Result.Options * Result.ModelResult) list)
     : Diagnostic list =
     (searches |> List.collect (fun (_, r) -> r.Spent)) @ OneShots.find program
+    // The other causes say what to name.
+    |> List.sortBy _.Cause.IsReenabled
     |> List.distinctBy key
     |> List.map (fun s ->
         let node = program.Nodes |> List.find (fun n -> n.Role = s.Role)
@@ -251,7 +266,4 @@ let warnings
             warning
             |> Diagnostic.withMend (e.Title + " (tried).")
             |> Diagnostic.withFix e.Title (place source.Path source.Text e.From e.To) e.Text
-        | None ->
-            warning
-            |> Diagnostic.withMend
-                "Name what differs in the trigger: a record, an issuer (`p S == 1`) or a FOR. If once is meant, guard it with a flag that the body sets.")
+        | None -> warning |> Diagnostic.withMend (advice s.Cause))

@@ -16,6 +16,7 @@ type Verifier =
     static let reductions = Plan.reductionNames |> List.map snd
 
     static let checkModel
+        (search: Func<Result.Options, Model.Tree.Program, Model.Tree.Model, Result.ModelResult>)
         (options: VerifyOptions)
         (progress: IProgress<Progress>)
         (cancel: CancellationToken)
@@ -85,33 +86,15 @@ type Verifier =
             }
 
         let clock = Stopwatch.StartNew()
-        let result = Checker.check request program model
+        let first = search.Invoke(request, program, model)
+        let result, crossCheck = CrossChecks.run options request program model first
 
-        let seconds = clock.Elapsed.TotalSeconds
+        let report =
+            { Convert.model source program clock.Elapsed.TotalSeconds result with
+                CrossCheck = crossCheck
+            }
 
-        Convert.model source program seconds result, Conclusion.withoutVerdicts result.Diagnostics, (request, result)
-
-    /// What came up in none of the MODELs: transitions of those in which they can be looked for, and what properties ask about.
-    static let vacuous (results: Result.ModelResult list) : string list =
-        let never =
-            results
-            |> List.collect _.Coverage
-            |> List.groupBy (fun c -> c.Role + "." + c.Transition)
-            |> List.filter (fun (_, all) -> all |> List.forall (fun c -> c.Fired = 0L))
-            |> List.map fst
-
-        let unmet =
-            results
-            |> List.collect _.Unmet
-            |> List.countBy (fun u -> u.Property, u.Text)
-            |> List.filter (fun ((property, _), count) ->
-                count =
-                    (results
-                     |> List.filter (fun r -> List.contains property r.Checked)
-                     |> List.length))
-            |> List.map (fun ((property, text), _) -> $"{property}: {text}")
-
-        never @ unmet
+        report, Conclusion.withoutVerdicts result.Diagnostics, (request, result)
 
     /// Properties that the program states and no MODEL checks: said aloud, or they would be taken for established.
     static let unchecked (program: Model.Tree.Program) (induction: InductionReport option) =
@@ -167,6 +150,18 @@ type Verifier =
             progress: IProgress<Progress>,
             cancel: CancellationToken
         ) : VerifyReport =
+        Verifier.VerifyWith(Func<_, _, _, _> Checker.check, source, deployments, options, progress, cancel)
+
+    /// `Verify`, given the first search of each MODEL. Tests pass an unsound one for the cross-check to catch.
+    static member internal VerifyWith
+        (
+            search: Func<Result.Options, Model.Tree.Program, Model.Tree.Model, Result.ModelResult>,
+            source: SourceText,
+            deployments: IReadOnlyList<SourceText>,
+            options: VerifyOptions,
+            progress: IProgress<Progress>,
+            cancel: CancellationToken
+        ) : VerifyReport =
         let loaded = Load.program source
 
         match Option.map2 (fun written program -> written, program) loaded.Written loaded.Program with
@@ -196,7 +191,7 @@ type Verifier =
 
                 let models, found, searches =
                     asked
-                    |> List.map (checkModel options progress cancel source program)
+                    |> List.map (checkModel search options progress cancel source program)
                     |> List.unzip3
 
                 let results = List.map snd searches
@@ -246,7 +241,7 @@ type Verifier =
                     models
                     proofs
                     induction
-                    (vacuous results)
+                    (Vacuous.among results)
                     options.Strict
                     cancel
 

@@ -411,8 +411,7 @@ let private sample (graph: Graph) : State list =
 let decide (options: Options) (plan: Plan) (started: Started) : Answer =
     let live = plan.Live.Value
     let limit = defaultArg options.MaxStates defaultLimit
-    let exercise = Search.Exercise.Exercise(plan.Program, [ live.Property ])
-    exercise.Watch started.Compiler
+    let mutable untested = Vacuity.probes plan.Program live.Property
     started.World.Interrupt <- interrupt options.Cancel
 
     match placements started with
@@ -460,6 +459,9 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
                     if graph.Initial > 0 then
                         found <- search options started graph
 
+                        if Option.isNone found then
+                            untested <- Vacuity.remaining started graph untested
+
                         if options.Cancel.IsCancellationRequested then
                             stopped <- Some "cancelled"
 
@@ -500,7 +502,7 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
                 [ how ]
         | None, None ->
             { answer Verdict.Holds None states [ how ] with
-                Unmet = exercise.Unmet
+                Unmet = untested |> List.map _.Unmet
             }
 
 /// Owed steps may never end, as with a retry that is FAIR.

@@ -67,6 +67,19 @@ let private candidates (world: World) =
 
     found
 
+/// Runs the action until it ends, is cancelled or has tried `mostTried` lies and matches.
+let private bounded (world: World) (cancel: System.Threading.CancellationToken) (action: unit -> unit) : unit =
+    world.Left <- mostTried
+    world.Interrupt <- interrupt cancel
+
+    try
+        action ()
+    with Interrupted ->
+        ()
+
+    world.Left <- System.Int64.MaxValue
+    world.Interrupt <- System.Threading.CancellationToken.None
+
 let private look
     (started: Started)
     (cancel: System.Threading.CancellationToken)
@@ -202,21 +215,26 @@ let private look
 
                 arrive after (Option.toList which @ history)
 
-    world.Left <- mostTried
-    world.Interrupt <- interrupt cancel
-
-    try
+    bounded world cancel (fun () ->
         while waiting.Count > 0 && wanted.Count > 0 && tried < inAll do
-            follow ()
-    with Interrupted ->
-        ()
+            follow ())
 
-    world.Left <- System.Int64.MaxValue
-    world.Interrupt <- System.Threading.CancellationToken.None
     found.Values |> Seq.sortBy (fun s -> s.Role, s.Transition) |> List.ofSeq
 
 /// Looks in the states and in those that follow, for a search that puts firings off has few of its own; what is found of a transition is told once.
-let find (started: Started) (cancel: System.Threading.CancellationToken) (states: State seq) : Spent list =
-    match candidates started.World with
-    | none when none.Count = 0 -> []
-    | wanted -> look started cancel states wanted
+let find
+    (started: Started)
+    (cancel: System.Threading.CancellationToken)
+    (generated: int64)
+    (states: State seq)
+    : Spent list =
+    let newCauses =
+        match candidates started.World with
+        | none when none.Count = 0 -> []
+        | wanted -> look started cancel states wanted
+
+    let reenabled = List<Spent>()
+    bounded started.World cancel (fun () -> ReenabledInstances.search started generated states reenabled.Add)
+
+    newCauses @ List.ofSeq reenabled
+    |> List.distinctBy (fun s -> s.Role, s.Transition)

@@ -4,8 +4,8 @@
 module internal Mommie.Checking.Search.Exercise
 
 open System.Collections.Generic
+open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
-open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
@@ -20,35 +20,38 @@ type private Point(unmet: Unmet, around: Point option) =
     member _.IsReached = around |> Option.forall _.Met
     member val Met = false with get, set
 
-let private isTemporal e =
-    Walk.exists
-        (fun e ->
-            match e.Node with
-            | LeadsTo _
-            | Always _
-            | Eventually _ -> true
-            | _ -> false)
-        e
+/// The finding for a quantifier whose range is always empty.
+let emptyRange (program: Program) (property: Property) (generators: Generator list) (body: Expr) : Unmet =
+    {
+        Property = property.Name
+        Kind = UnmetKind.Members
+        Text =
+            generators
+            |> List.map (fun g -> $"{g.Binder.Name} IN {Show.expr program g.Source}")
+            |> String.concat ", "
+        Span = generators.Head.Source.Span
+        Scope = Span.join generators.Head.Source.Span body.Span
+    }
 
-/// What properties ask about: the left sides of `=>` and LEADSTO, and the members of what FORALL ranges over. Shared by all threads.
+/// The finding for a left side that is never true.
+let falseCondition (program: Program) (property: Property) (kind: UnmetKind) (left: Expr) (right: Expr) : Unmet =
+    {
+        Property = property.Name
+        Kind = kind
+        Text = Show.expr program left
+        Span = left.Span
+        Scope = Span.join left.Span right.Span
+    }
+
+/// What invariants ask about: the left sides of `=>`, and the members of what FORALL ranges over. Shared by all threads.
 [<Sealed>]
 type Exercise(program: Program, properties: Property list) =
     let points = List<Point>()
     let whenTrue = Dictionary<Expr, Point>(HashIdentity.Reference)
     let whenever = Dictionary<Expr, List<Point>>(HashIdentity.Reference)
 
-    let point (p: Property) around kind text span =
-        let made =
-            Point(
-                {
-                    Property = p.Name
-                    Kind = kind
-                    Text = text
-                    Span = span
-                },
-                around
-            )
-
+    let point (around: Point option) (unmet: Unmet) : Point =
+        let made = Point(unmet, around)
         points.Add made
         made
 
@@ -57,35 +60,20 @@ type Exercise(program: Program, properties: Property list) =
         match e.Node with
         | Binary(BinaryOp.And, a, b) -> parts a @ parts b
         | Quantified(Quantifier.Forall, _, body) -> e :: parts body
-        | ExprNode.Always a
-        | ExprNode.Eventually a -> parts a
         | _ -> [ e ]
 
     let rec look (p: Property) (around: Point option) (e: Expr) =
-        let left (a: Expr) =
-            if isTemporal a then
-                around
-            else
-                let made = point p around UnmetKind.Condition (Show.expr program a) a.Span
-                whenTrue[a] <- made
-                Some made
-
         match e.Node with
         | Binary(BinaryOp.And, a, b) ->
             look p around a
             look p around b
-        | Binary(BinaryOp.Implies, a, b) -> look p (left a) b
-        | LeadsTo(a, _) -> left a |> ignore
-        | ExprNode.Always a
-        | ExprNode.Eventually a -> look p around a
+        | Binary(BinaryOp.Implies, a, b) ->
+            let made = point around (falseCondition program p UnmetKind.Condition a b)
+            whenTrue[a] <- made
+            look p (Some made) b
         | Let(_, _, body) -> look p around body
-        | Quantified(Quantifier.Forall, _, body) when isTemporal body -> look p around body
         | Quantified(Quantifier.Forall, generators, body) ->
-            let source (g: Generator) =
-                $"{g.Binder.Name} IN {Show.expr program g.Source}"
-
-            let text = generators |> List.map source |> String.concat ", "
-            let made = point p around UnmetKind.Members text generators.Head.Source.Span
+            let made = point around (emptyRange program p generators body)
 
             for part in parts body do
                 match whenever.TryGetValue part with

@@ -117,7 +117,7 @@ let entries: CatalogueEntry list =
             "MOM4016"
             "property holds vacuously"
             "In this MODEL, the `p` of `p => q` or `p LEADSTO q` is never true, or a FORALL's range is always empty. \
-             The property tests nothing."
+             That part of the property tests nothing. A temporal `p` must be true of some fair run."
             "INVARIANT Done : FORALL n IN N : n.x == 2 => n.done   (x never gets to 2 in the MODEL)"
             "language.md, Properties"
         entry
@@ -131,15 +131,16 @@ let entries: CatalogueEntry list =
             "transition may unintentionally fire only once"
             "Each transition instance fires once per node (refraction). Only names bound by the trigger distinguish \
              instances: arguments, records, single issuers and FOR variables. Static analysis or the search found a \
-             fired instance enabled again, with a different effect, by another record, issuer or state. For a timer \
-             that repeats, write EVERY for AFTER. If once is intended, guard the transition with a flag that its body sets and nothing clears."
+             fired instance enabled again, with a different effect, by another record, issuer or state, or \
+             after it had been disabled. For a timer that repeats, write EVERY for AFTER. For a retry, number the \
+             attempts. If once is intended, guard the transition with a flag that its body sets and nothing clears."
             "TRANSITION Take WHEN [_, ME, NOONE] Vote v @@{ count <- count + 1; @@}   (equal votes of two nodes count once)"
             "language.md, Transitions"
         entry
             "MOM4019"
             "not covered by any MODEL"
-            "`verify --strict` found a transition or property condition that no checked MODEL exercises. The program \
-             is undecided; each MODEL keeps its verdict."
+            "`--strict` found a transition or property condition that no checked MODEL exercises, or a LIES that \
+             admits no record. The program is undecided, and the gate fails; each MODEL keeps its verdict."
             "mommie verify --strict Program.mommie"
             "commands.md, verify"
         entry
@@ -150,6 +151,22 @@ let entries: CatalogueEntry list =
              delay expires and require it in the longer one's transition."
             "TRANSITION Over FOR Bool h IN { holds } WHERE h AFTER lease @@{ holds <- FALSE; @@}"
             "language.md, Transitions"
+        entry
+            "MOM4021"
+            "LIES admits no record"
+            "No record in the MODEL's universe satisfies this LIES, so Byzantine nodes can only repeat what honest \
+             nodes published. The usual cause is an integer outside INT. To rule out one record type on purpose, \
+             write `WHERE FALSE;`."
+            "MODEL m { INT 0 .. 1;  LIES Vote v {{ term == 2; }} }"
+            "model-checking.md, Vacuity"
+        entry
+            "MOM4022"
+            "cross-check found a bug in the checker"
+            "The MODEL held with the reductions on, but `--cross-check` found a violation with some of them off. \
+             Reductions must not change a verdict, so please report the program. Until the bug is fixed, check it \
+             with the `--no-reduce` options that the message gives."
+            "mommie verify --cross-check Program.mommie"
+            "model-checking.md, Cross-checking"
         entry
             "MOM4030"
             "cannot resume from checkpoint"

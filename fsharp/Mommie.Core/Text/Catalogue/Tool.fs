@@ -208,6 +208,13 @@ let entries: CatalogueEntry list =
             "a weakened guard in a program whose manifest entry has \"proved\": [\"Agreement\"]"
             "commands.md, gate"
         entry
+            "MOM8115"
+            "vacuity changed"
+            "A property or LIES is vacuous in a MODEL where the manifest says it is not, or the reverse. A vacuous \
+             property holds without testing anything, so find out why before you run `mommie gate --update DIR`."
+            "a changed guard after which the left side of a LEADSTO is never true"
+            "commands.md, gate"
+        entry
             "MOM9001"
             "internal error"
             "This is a bug in the tool; do not treat earlier output as a verdict. Please report the command and its \

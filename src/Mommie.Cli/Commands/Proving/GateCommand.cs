@@ -26,12 +26,17 @@ internal static class GateCommand
         {
             Description = "Also check the MODELs that a manifest marks as long",
         };
+        var strict = new Option<bool>("--strict")
+        {
+            Description = "Fail on what `verify --strict` reports as vacuous, even if the manifest records it",
+        };
         var solver = Arguments.Solver();
         var command = new Command("gate", "Check programs, proofs and TLA+ against their manifests (for CI)")
         {
             directory,
             update,
             searchLong,
+            strict,
             solver,
         };
         command.SetAction(parse =>
@@ -47,6 +52,7 @@ internal static class GateCommand
                             parse.GetRequiredValue(directory),
                             parse.GetValue(solver) ?? "",
                             parse.GetValue(searchLong),
+                            parse.GetValue(strict),
                             progress,
                             session.Terminal.Interrupted
                         );

@@ -49,6 +49,7 @@ internal static class VerifyCommand
         };
         Arguments.AtLeast(maxStates, 0);
         var order = new SearchOptions();
+        var crossCheck = new CrossCheckOptions();
         var workers = new Option<long>("--workers")
         {
             Description = "Number of search threads (0: one per processor); does not affect the results",
@@ -84,7 +85,8 @@ internal static class VerifyCommand
         };
         var strict = new Option<bool>("--strict")
         {
-            Description = "Report the program as undecided if no MODEL exercises a transition or a property's premise",
+            Description =
+                "Report the program as undecided if no MODEL exercises a transition or a property's premise, or a LIES admits no record",
         };
         var verbose = new Option<bool>("--verbose")
         {
@@ -113,6 +115,8 @@ internal static class VerifyCommand
             order.Depth,
             order.DepthFirst,
             order.MaxDepth,
+            crossCheck.Enabled,
+            crossCheck.States,
             workers,
             memory,
             checkpoint,
@@ -128,6 +132,7 @@ internal static class VerifyCommand
         };
         plan.AddTo(command);
         order.Exclude(command, maxStates, checkpoint, resume);
+        crossCheck.Exclude(command, order.Simulate, noModels);
         command.Validators.Add(result =>
         {
             if (
@@ -162,6 +167,8 @@ internal static class VerifyCommand
                             Depth = parse.GetValue(order.Depth),
                             DepthFirst = parse.GetValue(order.DepthFirst),
                             MaxDepth = parse.GetValue(order.MaxDepth),
+                            CrossCheck = parse.GetValue(crossCheck.Enabled),
+                            CrossCheckStates = parse.GetValue(crossCheck.States),
                             Workers = (int)Math.Min(parse.GetValue(workers), 1024),
                             Memory = Arguments.Bytes(parse.GetValue(memory)),
                             Checkpoint = parse.GetValue(checkpoint) ?? "",

@@ -290,6 +290,9 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
 
         json.WriteNumber("collisionProbability", m.CollisionProbability);
         WriteExplosion(json, m);
+        Strings(json, "vacuous", m.Vacuous);
+        if (m.CrossCheck is { } crossCheck)
+            CrossCheckJson.Write(json, crossCheck);
     }
 
     private static void WriteExplosion(Utf8JsonWriter json, ModelReport m)

@@ -57,6 +57,8 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
                 string.Join(", ", m.Coverage.Where(c => c.Fired == 0).Select(c => c.Transition)),
                 IsWarning: true
             );
+        foreach (var fact in m.CrossCheck is { } crossCheck ? CrossCheckText.Facts(crossCheck) : [])
+            yield return fact;
         if (m.Verdict == ModelVerdict.Undecided)
             yield return new("undecided", m.Reason ?? "the search did not end", IsWarning: true);
         yield return new("largest", string.Join(", ", m.Largest.Select(Describe)));

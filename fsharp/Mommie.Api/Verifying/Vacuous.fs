@@ -1,0 +1,34 @@
+/// What a program's checked MODELs leave unexercised, which `--strict` refuses.
+module internal Mommie.Api.Vacuous
+
+open Mommie.Core.Text
+open Mommie.Checking
+
+let private neverFired (results: Result.ModelResult list) : string list =
+    results
+    |> List.collect _.Coverage
+    |> List.groupBy (fun c -> c.Role + "." + c.Transition)
+    |> List.filter (fun (_, all) -> all |> List.forall (fun c -> c.Fired = 0L))
+    |> List.map fst
+
+/// Whether the MODEL has this finding or one that encloses it: of nested findings, a MODEL lists only the outermost.
+let private isUnmetIn (finding: Result.Unmet) (result: Result.ModelResult) : bool =
+    result.Unmet
+    |> List.filter (fun other -> other.Property = finding.Property)
+    |> List.exists (fun other -> Span.same other.Scope finding.Scope || Span.isWithin other.Scope finding.Scope)
+
+/// Transitions that fire in no MODEL, parts of a property that are vacuous in every MODEL that checks it, and each LIES that admits no record.
+let among (results: Result.ModelResult list) : string list =
+    let isUnmetEverywhere (finding: Result.Unmet) : bool =
+        results
+        |> List.filter (fun r -> List.contains finding.Property r.Checked)
+        |> List.forall (isUnmetIn finding)
+
+    let unmet =
+        results
+        |> List.collect _.Unmet
+        |> List.filter (fun u -> u.Kind.IsLies || isUnmetEverywhere u)
+        |> List.map Convert.unmet
+        |> List.distinct
+
+    neverFired results @ unmet

@@ -1,0 +1,34 @@
+/// The warnings about what a MODEL does not exercise.
+module internal Mommie.Checking.Search.VacuityWarnings
+
+open Mommie.Core.Text
+open Mommie.Core.Model.Tree
+open Mommie.Checking.Result
+
+/// The warning for one finding in a MODEL that holds.
+let describe (model: Model) (u: Unmet) : Diagnostic =
+    let vacuous (reason: string) : Diagnostic =
+        Diagnostic.warning
+            "MOM4016"
+            u.Span
+            $"{u.Property} holds in MODEL {model.Name} without being put to the test: {reason}"
+
+    let widen: Diagnostic -> Diagnostic =
+        Diagnostic.withMend
+            "Let the MODEL get there: more calls, more members, wider bounds; or look for the transition that never fires."
+
+    match u.Kind with
+    | UnmetKind.Condition -> vacuous $"{u.Text} is true in no state" |> widen
+    | UnmetKind.TemporalCondition -> vacuous $"the left side {u.Text} is never true in a fair run" |> widen
+    | UnmetKind.Members -> vacuous $"there is never a member for {u.Text}" |> widen
+    | UnmetKind.InitialCondition ->
+        vacuous $"{u.Text} is true in no initial state"
+        |> Diagnostic.withMend
+            "Outside ALWAYS, `=>` tests only the initial state: write `ALWAYS (p => ...)` or `p LEADSTO q`. If the condition is constant, change the MODEL."
+    | UnmetKind.Lies ->
+        Diagnostic.warning
+            "MOM4021"
+            u.Span
+            $"LIES admits no {u.Text} in MODEL {model.Name}: Byzantine nodes can only repeat what honest nodes published"
+        |> Diagnostic.withMend
+            "Weaken its conditions, or widen INT, SEQ or DEPTH to include the values that it asks for."

@@ -1,0 +1,81 @@
+using System.Text.Json.Nodes;
+using Xunit;
+
+namespace Mommie.Cli.Tests.Gate;
+
+public sealed class GateVacuityTests : IDisposable
+{
+    private readonly Scratch scratch = new();
+
+    private string Specs => scratch.PathOf("specs");
+
+    private string Manifest => scratch.PathOf("specs", "Lamp", "manifest.json");
+
+    public void Dispose() => scratch.Dispose();
+
+    private Outcome Gate(params string[] options) => Tool.Run(["gate", Specs, .. options]);
+
+    // The state count is the same for every threshold.
+    private void Record(int threshold)
+    {
+        scratch.Write(
+            "specs/Lamp/Lamp.mommie",
+            $$"""
+            PROGRAM Lamp
+            ROLE Bulb B;
+            NODE Bulb IN B {
+              VAR Int level <- 0;
+              TRANSITION Light WHERE level == 0 @@{ level <- 1; @@}
+            }
+            PROPERTY Stays : FORALL b IN B : (EVENTUALLY b.level == {{threshold}}) => (EVENTUALLY ALWAYS b.level > 0)
+            MODEL m { B = { b1 }; }
+            """
+        );
+        Assert.Equal(ExitCode.Ok, Gate("--update").Code);
+    }
+
+    [Theory]
+    [InlineData(1, 2, "has become vacuous")]
+    [InlineData(2, 1, "is no longer vacuous")]
+    public void A_change_of_vacuity_fails_the_gate(int before, int after, string message)
+    {
+        Record(before);
+        var manifest = File.ReadAllText(Manifest);
+        Record(after);
+        File.WriteAllText(Manifest, manifest);
+        var outcome = Gate();
+        Assert.Equal(ExitCode.Refuted, outcome.Code);
+        Assert.Contains($"error MOM8115: MODEL m: `Stays: EVENTUALLY b.level == 2` {message}", outcome.Output);
+    }
+
+    [Fact]
+    public void Recorded_vacuity_fails_only_the_strict_gate()
+    {
+        Record(1);
+        Assert.Equal(ExitCode.Ok, Gate("--strict").Code);
+        Record(2);
+        Assert.Equal(ExitCode.Ok, Gate().Code);
+        var strict = Gate("--strict");
+        Assert.Equal(ExitCode.Refuted, strict.Code);
+        Assert.Contains("error MOM4019", strict.Output);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void A_manifest_from_before_vacuity_was_recorded_stays_green(int version)
+    {
+        Record(2);
+        var manifest = JsonNode.Parse(File.ReadAllText(Manifest))!.AsObject();
+        Assert.True(manifest["programs"]![0]!["models"]![0]!.AsObject().Remove("vacuous"));
+        manifest["version"] = version;
+        if (version == 1)
+            manifest.Remove("semantics");
+        File.WriteAllText(Manifest, manifest.ToJsonString());
+
+        var outcome = Gate();
+        Assert.Equal(ExitCode.Ok, outcome.Code);
+        Assert.Contains("MOM8113", outcome.Output);
+        Assert.Equal(ExitCode.Refuted, Gate("--strict").Code);
+    }
+}
