@@ -69,33 +69,6 @@ let private eventually f =
     | Eventually _ -> f
     | _ -> Eventually f
 
-/// Whether the expression contains ALWAYS, EVENTUALLY or LEADSTO.
-let isTemporal (e: Expr) : bool =
-    Walk.exists
-        (fun e ->
-            match e.Node with
-            | ExprNode.Always _
-            | ExprNode.Eventually _
-            | LeadsTo _ -> true
-            | _ -> false)
-        e
-
-let private readsState (e: Expr) =
-    Walk.exists
-        (fun e ->
-            match e.Node with
-            | NodeVariable _
-            | Published _ -> true
-            | SetComprehension(_, qs)
-            | MapComprehension(_, _, qs) ->
-                qs
-                |> List.exists (fun q ->
-                    match q with
-                    | FromPublished _ -> true
-                    | _ -> false)
-            | _ -> false)
-        e
-
 /// A value that an unfolding took from an initial state.
 type private Folded =
     {
@@ -190,7 +163,7 @@ let violations (started: Started) (state: State) (property: Expr) : Case list * 
         Atom(conditions.Count - 1, wanted)
 
     let atom (fold: Fold) names wanted (e: Expr) =
-        if readsState e then
+        if Reads.dependsOnState e then
             condition wanted (evaluate names e >> isTrue)
         else
             Constant(isTrue (fold names e) = wanted)
@@ -205,7 +178,7 @@ let violations (started: Started) (state: State) (property: Expr) : Case list * 
 
     // The formula that is true of a run exactly if `e` has the truth value.
     let rec formula (fold: Fold) names wanted (e: Expr) : Formula =
-        if not (isTemporal e) then
+        if not (Reads.isTemporal e) then
             atom fold names wanted e
         else
             match e.Node with
@@ -271,12 +244,12 @@ let violations (started: Started) (state: State) (property: Expr) : Case list * 
             |> List.collect (fun (origin, all) -> all |> List.collect (fun names -> cases origin names body))
 
         match e.Node with
-        | Quantified(Quantifier.Forall, gs, body) when isTemporal body ->
+        | Quantified(Quantifier.Forall, gs, body) when Reads.isTemporal body ->
             under body (fun fold -> bindings fold names gs)
         | Binary(BinaryOp.And, a, b) -> cases origin names a @ cases origin names b
-        | Binary(BinaryOp.Implies, a, b) when not (isTemporal a) && not (readsState a) ->
+        | Binary(BinaryOp.Implies, a, b) when not (Reads.isTemporal a) && not (Reads.dependsOnState a) ->
             under b (fun fold -> if isTrue (fold names a) then [ names ] else [])
-        | Let(b, value, body) when isTemporal body -> under body (fun fold -> [ (b.Name, fold names value) :: names ])
+        | Let(b, value, body) when Reads.isTemporal body -> under body (fun fold -> [ (b.Name, fold names value) :: names ])
         | _ ->
             partition evaluate origin (fun fold -> formula fold names false e)
             |> List.filter (fun (_, f) -> f <> Constant false)

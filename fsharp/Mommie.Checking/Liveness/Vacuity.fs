@@ -2,6 +2,7 @@
 module internal Mommie.Checking.Liveness.Vacuity
 
 open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Start
@@ -41,7 +42,7 @@ let private given (condition: Expr) : Probe list -> Probe list =
 
 /// The right operand of `&&` and `||` may be undefined unless a state predicate on the left lets it be evaluated.
 let private guardedBy (left: Expr) : Probe list -> Probe list =
-    if isTemporal left then id else given left
+    if Reads.isTemporal left then id else given left
 
 let private atAnyTime (probes: Probe list) : Probe list =
     probes
@@ -62,7 +63,7 @@ let probes (program: Program) (property: Property) : Probe list =
     // Under a negation, a false left side fails the property instead of satisfying it.
     let implication (isPositive: bool) (left: Expr) (right: Expr) (inner: Probe list) : Probe list =
         let kind =
-            if isTemporal left then
+            if Reads.isTemporal left then
                 UnmetKind.TemporalCondition
             else
                 UnmetKind.InitialCondition

@@ -28,15 +28,7 @@ type private Phase =
 let private mostStates: int = 5_000
 
 /// The variables that the expressions read, through the node's FUNCTIONs too.
-let rec reads (node: Node) (es: Expr list) : Set<string> =
-    es
-    |> Seq.collect Walk.all
-    |> Seq.map (fun e ->
-        match e.Node with
-        | Variable v -> Set.singleton v
-        | CallNodeFunction(_, name, _) -> reads node [ (node.Functions |> List.find (fun f -> f.Name = name)).Body ]
-        | _ -> Set.empty)
-    |> Set.unionMany
+let reads (node: Node) (es: Expr list) : Set<string> = Reads.variables (Reads.atNode node es)
 
 /// The variables that the body assigns.
 let writes (t: Transition) : Set<string> =

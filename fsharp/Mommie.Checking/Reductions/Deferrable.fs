@@ -137,28 +137,18 @@ type Touch =
 
 /// How the firings of a node's transition read and write its components, by place.
 let touches (world: World) (instance: Instance) (transition: int) : Map<int, Touch> =
-    let program = world.Program
     let node = instance.Plan.Node
     let t = instance.Plan.Transitions[transition].Transition
 
-    let functions =
-        Map.ofList (
-            (program.Functions |> List.map (fun f -> f.Name, f.Body))
-            @ (node.Functions |> List.map (fun f -> f.Name, f.Body))
-        )
-
     let variables = Dictionary<string, Touch>()
-    let opened = HashSet<string>()
     let mutable history = false
 
-    let rec expression (e: Expr) =
-        for e in Walk.all e do
-            match e.Node with
-            | Variable v -> variables[v] <- Touch.Reads
-            | CallReads _ -> history <- true
-            | CallFunction(f, _)
-            | CallNodeFunction(_, f, _) when opened.Add f -> functions |> Map.tryFind f |> Option.iter expression
-            | _ -> ()
+    let expression (e: Expr) =
+        let reads = Reads.atNode node [ e ]
+        history <- history || reads |> Set.exists _.IsHistory
+
+        for v in Reads.variables reads do
+            variables[v] <- Touch.Reads
 
     // `e IN x` as a conjunct of WHERE.
     let members, others =

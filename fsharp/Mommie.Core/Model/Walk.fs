@@ -105,19 +105,6 @@ let rec all (e: Expr) : Expr seq =
 let rec exists (condition: Expr -> bool) (e: Expr) =
     condition e || List.exists (exists condition) (children e)
 
-/// Whether the expression reads no local name, variable, statement or EXTERN history.
-let isClosed (e: Expr) : bool =
-    let isOpen (e: Expr) : bool =
-        match e.Node with
-        | Local _
-        | Variable _
-        | Known _
-        | CallNodeFunction _
-        | CallReads _ -> true
-        | _ -> false
-
-    not (exists isOpen e)
-
 /// The statements and all those inside them.
 let rec statements (body: Statement list) : Statement seq =
     seq {

@@ -78,13 +78,8 @@ let private writtenBy (statement: Statement) : string option =
     | AssignAt(name, _, _) -> Some name
     | _ -> None
 
-let rec private reads (node: Node) (name: string) (e: Expr) : bool =
-    e
-    |> Walk.exists (fun inner ->
-        match inner.Node with
-        | Variable read -> read = name
-        | CallNodeFunction(_, called, _) -> reads node name (node.Functions |> List.find (_.Name >> (=) called)).Body
-        | _ -> false)
+let private reads (node: Node) (name: string) (e: Expr) : bool =
+    (Reads.atNode node [ e ]).Contains(Reads.Source.Variable name)
 
 /// A loop's only write to the variable, and it reads the variable nowhere but in `x <- x UNION e`.
 let private isAccumulator (node: Node) (body: Statement list) (name: string) : bool =

@@ -51,12 +51,10 @@ let answerOf (subject: Subject) : Temporal.Answer option =
         let answer =
             decide subject.Recorder.Observe variantStates (planOf allReductions subject.Program)
 
-        let isTemporal (e: Expr) : bool =
-            e.Node.IsAlways || e.Node.IsEventually || e.Node.IsLeadsTo
 
         if answer.IsSome then
             Walk.all property.Formula
-            |> Seq.filter (Walk.exists isTemporal)
+            |> Seq.filter Reads.isTemporal
             |> Seq.iter subject.Recorder.Mark
 
         answer

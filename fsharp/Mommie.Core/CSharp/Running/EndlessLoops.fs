@@ -57,7 +57,7 @@ let private isEndless (n: Node) (t: Transition) : bool =
         t.Picks |> List.partition (fun g -> List.exists (renews t g) assigned)
 
     let mayEndLoop (e: Expr) : bool =
-        let reads = Reads.ofExprs n [ e ]
+        let reads = Watched.ofExprs n [ e ]
 
         List.exists (fun v -> Set.contains v reads.Variables) assigned
         || not reads.Records.IsEmpty

@@ -73,7 +73,7 @@ let private equations (cx: Context) (node: Node) (elements: Element list) : Equa
             one.Name <> e.Name
             && Set.isEmpty (Set.intersect choices read)
             && read |> Set.forall owner.ContainsKey
-            && Reads.isConstant (Reads.ofExprs node [ value ])
+            && Watched.isConstant (Watched.ofExprs node [ value ])
             && Totality.total value
             ->
             Some one

@@ -7,7 +7,7 @@ open Mommie.Core.Model.Tree
 open Mommie.Core.CSharp.Context
 open Mommie.Core.CSharp.Expressions
 open Mommie.Core.CSharp.Running.Elements
-open Mommie.Core.CSharp.Running.Reads
+open Mommie.Core.CSharp.Running.Watched
 open Mommie.Core.CSharp.Running.MatchSteps
 
 /// What wakes a suspended match.
@@ -15,7 +15,7 @@ type Wait =
     /// the bound passes the match's number
     | Threshold of Bound
     /// something that it reads changes, or one of the groups gets another issuer
-    | Change of Reads * groups: string list
+    | Change of Watched * groups: string list
 
 type PlannedStep =
     {
@@ -36,13 +36,13 @@ type MatchPlan =
         /// where the match waits after a search that ran to its end
         Afterwards: Wait list
         /// what the trigger reads
-        Reads: Reads
+        Reads: Watched
         Groups: string list
     }
 
 /// The map of Ints from whose entry for `key` a bound is computed, if it reads nothing else that changes.
 let rec private boundingMap (n: Node) (key: Binder) (bound: Expr) : Expr option =
-    let isFixed (e: Expr) : bool = Reads.isConstant (ofExprs n [ e ])
+    let isFixed (e: Expr) : bool = Watched.isConstant (ofExprs n [ e ])
 
     let entryOf (map: Expr) (at: Expr) : Expr option =
         match map.Node, map.Type with
@@ -62,11 +62,11 @@ let watchedMap (cx: Context) (n: Node) (b: Bound) : Expr option =
     |> Option.bind (fun key -> boundingMap n key b.Moving)
     |> Option.filter (fun map -> cx.Type map.Type = cx.Type(TMap(b.Keys.Head.Type, TInt)))
 
-let private readsOf (steps: Step list) : Reads =
+let private readsOf (steps: Step list) : Watched =
     steps |> List.fold (fun reads s -> both reads s.Reads) nothing
 
 /// `before`: what the names chosen so far read; `isInside`: within a loop over choices.
-let rec private withWaits (isGiven: bool) (before: Reads) (isInside: bool) (steps: Step list) : PlannedStep list =
+let rec private withWaits (isGiven: bool) (before: Watched) (isInside: bool) (steps: Step list) : PlannedStep list =
     match steps with
     | [] -> []
     | step :: rest ->
@@ -75,7 +75,7 @@ let rec private withWaits (isGiven: bool) (before: Reads) (isInside: bool) (step
         let wait =
             match step.Does, step.Bound with
             | _ when isInside -> None
-            | Condition _, Some b when Reads.isConstant before -> Some(Threshold b)
+            | Condition _, Some b when Watched.isConstant before -> Some(Threshold b)
             | Condition _, _ -> Some(Change(reads, step.Groups))
             // With the last name the instance is known: where it has fired, no condition has to be asked.
             | Name _, _ when not isGiven && List.forall isCondition rest -> Some(Change(reads, step.Groups))

@@ -13,7 +13,7 @@ open Mommie.Core.CSharp.Environment
 open Mommie.Core.CSharp.Expressions
 open Mommie.Core.CSharp.Records
 open Mommie.Core.CSharp.Running.Elements
-open Mommie.Core.CSharp.Running.Reads
+open Mommie.Core.CSharp.Running.Watched
 
 /// `own op bound`, where `own` never changes and `bound` reads variables and the names in `Keys`.
 type Bound =
@@ -40,7 +40,7 @@ type Step =
         Exprs: Expr list
         /// the names that must have values before
         Needs: Set<string>
-        Reads: Reads
+        Reads: Watched
         /// groups of statements whose issuers are counted
         Groups: string list
         /// a comparison of a number of the match with a bound that changes
@@ -257,8 +257,8 @@ let private bound (n: Node) (given: Binder list) (e: Expr) : Bound option =
 
         if
             Totality.total own
-            && Reads.isConstant (reads own)
-            && not (Reads.isConstant (reads moving))
+            && Watched.isConstant (reads own)
+            && not (Watched.isConstant (reads moving))
             && Set.isEmpty (reads moving).Records
             && keys.Length = locals.Count
             && localNames [ own ]

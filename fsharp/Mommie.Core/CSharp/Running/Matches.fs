@@ -12,7 +12,7 @@ open Mommie.Core.CSharp.Environment
 open Mommie.Core.CSharp.Expressions
 open Mommie.Core.CSharp.Records
 open Mommie.Core.CSharp.Running.Elements
-open Mommie.Core.CSharp.Running.Reads
+open Mommie.Core.CSharp.Running.Watched
 open Mommie.Core.CSharp.Running.MatchSteps
 open Mommie.Core.CSharp.Running.MatchPlans
 
@@ -47,7 +47,7 @@ type private MatchClass =
     }
 
 /// What waits for what is read: the variables' changes, the statements of record types, the issuers of groups.
-let private changes (cx: Context) (n: Node) (reads: Reads) (groups: string list) : CsExpr list =
+let private changes (cx: Context) (n: Node) (reads: Watched) (groups: string list) : CsExpr list =
     let node = Word "node"
 
     (n.Variables

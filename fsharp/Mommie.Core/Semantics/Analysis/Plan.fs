@@ -200,14 +200,7 @@ let private calls (n: Node) =
         | _ -> None)
     |> Set.ofList
 
-let private expressionCalls (e: Expr) =
-    Walk.all e
-    |> Seq.choose (fun e ->
-        match e.Node with
-        | CallPure(f, _)
-        | CallReads(f, _) -> Some f
-        | _ -> None)
-    |> Set.ofSeq
+let private expressionCalls (e: Expr) : Set<string> = Reads.externs (Reads.through [] [ e ])
 
 /// The expressions of a statement's patterns that the machine evaluates. Only a temporal property depends on UNTIL and CITING.
 let private patternExprs (isLive: bool) (s: Statement) : Expr list =
@@ -353,7 +346,7 @@ let private nodePlan
                 Mine = (l.Pattern.Verifier = VerifierMe)
                 Auditors =
                     match l.Pattern.Auditor with
-                    | AllAuditors e when not (Walk.isClosed e) -> UniversallyAuditable
+                    | AllAuditors e when not (Reads.isClosed e) -> UniversallyAuditable
                     | other -> other
             })
         |> List.distinct

@@ -76,7 +76,7 @@ let isOwn (p: Pattern) : bool =
 
 /// Whether the auditor slot depends on more than constants and ME.
 let hasOpenAuditors (p: Pattern) : bool =
-    not (List.forall Walk.isClosed (Walk.auditorExprs p.Auditor))
+    not (List.forall Reads.isClosed (Walk.auditorExprs p.Auditor))
 
 /// Where the node reads statements of the type.
 let readsOf (record: string) (node: Node) : Polarity.Look list =
@@ -143,14 +143,10 @@ let private matters (program: Program) (model: Model) (node: Node, record: strin
        |> List.exists (Walk.nodeStatements >> publishes record)
 
 /// Whether evaluating the expression chooses the result of an EXTERN READS.
-let rec private chooses (isChosen: string -> bool) (node: Node) (e: Expr) : bool =
-    e
-    |> Walk.exists (fun e ->
-        match e.Node with
-        | CallReads(name, _) -> isChosen name
-        | CallNodeFunction(_, name, _) ->
-            node.Functions
-            |> List.exists (fun f -> f.Name = name && chooses isChosen node f.Body)
+let private chooses (isChosen: string -> bool) (node: Node) (e: Expr) : bool =
+    Reads.atNode node [ e ]
+    |> Set.exists (function
+        | Reads.Source.History name -> isChosen name
         | _ -> false)
 
 /// Whether the slots or fields of a quorum pattern use the issuer set that it binds.
@@ -203,7 +199,7 @@ let private strictRetires (node: Node, record: string) : Pattern list =
 let private hasFixedAuditors (p: Pattern) : bool =
     match p.Auditor with
     | AllAuditors { Node = SetLiteral [ { Node = Me } ] } -> true
-    | AllAuditors e -> Walk.isClosed e && not (Walk.exists _.Node.IsMe e)
+    | AllAuditors e -> Reads.isClosed e && not (Walk.exists _.Node.IsMe e)
     | _ -> true
 
 let private neverDue (node: Node, record: string) : (string * string) list =

@@ -56,7 +56,7 @@ let mayFailForSome (program: Program) (e: MExpr) : bool =
     let hasConstantSizes (e: MExpr) : bool =
         Failures.patternsOf e
         |> List.choose Failures.quorumSize
-        |> List.forall Walk.isClosed
+        |> List.forall Reads.isClosed
 
     e
     |> Failures.exists program (fun e kind -> isRaised program e kind && not (kind.IsEmptyQuorum && hasConstantSizes e))

@@ -10,7 +10,6 @@ open Mommie.Core.Tla.Names
 open Mommie.Core.Tla.Scope
 open Mommie.Core.Tla.Sources
 open Mommie.Core.Tla.Builtins
-open Mommie.Core.Tla.Reads
 
 type private MExpr = Mommie.Core.Model.Tree.Expr
 
@@ -172,11 +171,11 @@ and private qualifierClauses (s: Scope) (qualifiers: Qualifier list) : Clause li
 and private callNodeFunction (s: Scope) role name (args: Expr list) : Expr =
     let em = s.Emission
     let f = nodeFunction em role name
-    let reads = readByFunction em role f
-    let dirty = reads.Variables |> Set.exists (fun v -> s.Assigned.ContainsKey v)
+    let reads = Reads.atNode (Plan.nodeOf em.Plan role).Node [ f.Body ]
+    let dirty = Reads.variables reads |> Set.exists (fun v -> s.Assigned.ContainsKey v)
 
-    if not dirty && not (reads.History && s.Called) then
-        let held = reads.Looks |> List.choose (fun r -> Map.tryFind r s.Held)
+    if not dirty && not (Set.exists (fun (read: Reads.Source) -> read.IsHistory) reads && s.Called) then
+        let held = trackedIn em role reads |> List.choose (fun r -> Map.tryFind r s.Held)
         Apply(em.Names.Global(Key.nodeFunction role name, name), s.Self :: held @ args)
     else
         let bindings =

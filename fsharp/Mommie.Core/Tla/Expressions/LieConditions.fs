@@ -71,7 +71,7 @@ let private callee (s: Scope) (e: MExpr) : (Mommie.Core.Model.Tree.Function * ME
     | CallFunction(name, args) -> Some(s.Emission.Program.Functions |> List.find (fun f -> f.Name = name), args)
     // An assigned variable stands for an expression, whose names the body might capture.
     | CallNodeFunction(role, name, args) when s.Assigned.IsEmpty && not s.Called ->
-        Some(Reads.nodeFunction s.Emission role name, args)
+        Some(nodeFunction s.Emission role name, args)
     | _ -> None
 
 /// Translates a condition. FUNCTIONs applied to the record are inlined.

@@ -255,3 +255,12 @@ let rec usedLater (name: string) (rest: Clause list) (after: Set<string>) =
     | Guard g :: more -> uses name g || usedLater name more after
     | Define(n, e) :: more
     | Bind(n, e) :: more -> uses name e || (n <> name && usedLater name more after)
+
+/// The declaration of a FUNCTION of a node.
+let nodeFunction (em: Emission) (role: string) (name: string) : Mommie.Core.Model.Tree.Function =
+    (Plan.nodeOf em.Plan role).Node.Functions |> List.find (fun f -> f.Name = name)
+
+/// The tracked record types among what is read at a node.
+let trackedIn (em: Emission) (role: string) (reads: Mommie.Core.Model.Reads.Reads) : string list =
+    (Plan.nodeOf em.Plan role).Tracked
+    |> List.filter (Mommie.Core.Model.Reads.known reads).Contains

@@ -19,46 +19,15 @@ type private MExpr = Mommie.Core.Model.Tree.Expr
 /// What cannot be said to TLC: where, and why.
 exception Unsayable of span: Span * message: string
 
-let private isTemporal (e: MExpr) =
-    Walk.exists
-        (fun e ->
-            match e.Node with
-            | Always _
-            | Eventually _
-            | LeadsTo _ -> true
-            | _ -> false)
-        e
-
 /// Whether a temporal operator stands below ALWAYS or EVENTUALLY, so that something may be asked of the end of time alone (ALWAYS EVENTUALLY).
 let nests (p: Property) =
     Walk.exists
         (fun e ->
             match e.Node with
             | Always inner
-            | Eventually inner -> isTemporal inner
+            | Eventually inner -> Reads.isTemporal inner
             | _ -> false)
         p.Formula
-
-/// Whether the value is the same in every state of a run.
-let private isRigid (e: MExpr) =
-    not (
-        Walk.exists
-            (fun e ->
-                match e.Node with
-                | NodeVariable _
-                | Published _ -> true
-                | SetComprehension(_, qs)
-                | MapComprehension(_, _, qs) ->
-                    qs
-                    |> List.exists (fun q ->
-                        match q with
-                        | FromPublished _ -> true
-                        | Generate _
-                        | Condition _
-                        | FromKnown _ -> false)
-                | _ -> false)
-            e
-    )
 
 /// Whether the value is the same in every state of every run: TLC lists the members of a set before it knows a state.
 let private isConstant (em: Emission) (e: MExpr) =
@@ -117,13 +86,13 @@ let private source (s: Scope) (member': Expr) (set: MExpr) : Expr * Expr list =
 /// The formula. `given`: what is true along the run wherever the value of this part matters; conditions are asked under it, since they may have no
 /// value elsewhere (`HONEST(p) => ... p.x ...`).
 let rec private go (s: Scope) (given: Expr list) (e: MExpr) : Expr =
-    if not (isTemporal e) then
+    if not (Reads.isTemporal e) then
         match given with
         | [] -> expr s e
         | _ -> Infix("=>", conj given, expr s e)
     else
         let under a = expr s a
-        let decides a = not (isTemporal a) && isRigid a
+        let decides a = not (Reads.isTemporal a) && not (Reads.dependsOnState a)
 
         match e.Node with
         | Unary(UnaryOp.Not, a) -> Prefix("~", go s given a)

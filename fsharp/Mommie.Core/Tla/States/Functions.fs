@@ -9,7 +9,6 @@ open Mommie.Core.Tla.Tree
 open Mommie.Core.Tla.Names
 open Mommie.Core.Tla.Scope
 open Mommie.Core.Tla.Sources
-open Mommie.Core.Tla.Reads
 open Mommie.Core.Tla.Expressions
 open Mommie.Core.Tla.Universes
 open Mommie.Core.Tla.Allocation
@@ -157,8 +156,8 @@ let functionDefinition (e: Emission) (f: Mommie.Core.Model.Tree.Function) : Defi
 let nodeFunctionDefinition (e: Emission) role (f: Mommie.Core.Model.Tree.Function) : Definition =
     e.Names.StartDefinition()
     let self = e.Names.Fresh "self"
-    let reads = readByFunction e role f
-    let held = reads.Looks |> List.map (fun r -> r, e.Names.Fresh("held" + legal r))
+    let reads = Reads.atNode (Plan.nodeOf e.Plan role).Node [ f.Body ]
+    let held = trackedIn e role reads |> List.map (fun r -> r, e.Names.Fresh("held" + legal r))
 
     let place =
         { outside e with

@@ -10,7 +10,6 @@ open Mommie.Core.Tla.Tree
 open Mommie.Core.Tla.Names
 open Mommie.Core.Tla.Scope
 open Mommie.Core.Tla.Sources
-open Mommie.Core.Tla.Reads
 
 type private MExpr = Mommie.Core.Model.Tree.Expr
 
@@ -90,13 +89,7 @@ let declare (b: Binder) (r: Run) : string * Run =
 
 /// The variables of the node that an expression reads, through FUNCTIONs too.
 let variablesRead (em: Emission) role (e: MExpr) =
-    Walk.all e
-    |> Seq.collect (fun e ->
-        match e.Node with
-        | Variable v -> Set.singleton v
-        | CallNodeFunction(r, name, _) when r = role -> (readByFunction em r (nodeFunction em r name)).Variables
-        | _ -> Set.empty)
-    |> Set.ofSeq
+    Reads.variables (Reads.atNode (Plan.nodeOf em.Plan role).Node [ e ])
 
 /// Gives a LET name to every assigned value that the expressions are about to read, so that it is written once.
 let settle (es: MExpr list) (r: Run) =

@@ -24,28 +24,6 @@ let private any (test: M.Expr -> bool) (e: M.Expr) : bool =
 
     found
 
-let private isTemporal (e: M.Expr) =
-    match e.Node with
-    | M.Always _
-    | M.Eventually _
-    | M.LeadsTo _ -> true
-    | _ -> false
-
-let private readsState (e: M.Expr) =
-    match e.Node with
-    | M.NodeVariable _
-    | M.Published _ -> true
-    | M.SetComprehension(_, qs)
-    | M.MapComprehension(_, _, qs) ->
-        qs
-        |> List.exists (fun q ->
-            match q with
-            | M.FromPublished _ -> true
-            | M.Generate _
-            | M.Condition _
-            | M.FromKnown _ -> false)
-    | _ -> false
-
 let private isFaultTest (e: M.Expr) =
     match e.Node with
     | M.BuiltinCall((S.Builtin.Honest | S.Builtin.Correct), _) -> true
@@ -54,7 +32,7 @@ let private isFaultTest (e: M.Expr) =
 /// What a name stands for while a temporal formula unfolds must not change with the state.
 let private rigid (ctx: Context) (formula: M.Expr) =
     let state (source: M.Expr) what =
-        if any readsState source then
+        if Reads.dependsOnState source then
             error
                 ctx
                 "MOM2503"
@@ -64,10 +42,10 @@ let private rigid (ctx: Context) (formula: M.Expr) =
 
     let visit (e: M.Expr) =
         match e.Node with
-        | M.Quantified(_, gs, body) when any isTemporal body ->
+        | M.Quantified(_, gs, body) when Reads.isTemporal body ->
             for g in gs do
                 state g.Source "this set"
-        | M.Let(_, value, body) when any isTemporal body -> state value "this value"
+        | M.Let(_, value, body) when Reads.isTemporal body -> state value "this value"
         | _ -> ()
 
     Walk.expr { Walk.nothing with Expr = visit } formula
@@ -196,7 +174,7 @@ let property (ctx: Context) (byzantine: string list) (d: S.Declaration) : M.Prop
     | S.Property(name, fair, timely, e, doc, span) ->
         let typed = formula true "a PROPERTY" e
 
-        if not (isError typed.Type) && not (any isTemporal typed) then
+        if not (isError typed.Type) && not (Reads.isTemporal typed) then
             error
                 ctx
                 "MOM2502"

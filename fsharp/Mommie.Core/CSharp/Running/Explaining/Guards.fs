@@ -28,7 +28,7 @@ let matchCount (scope: Scope) (elements: Element list) : Extent option =
     elements |> List.map count |> List.fold max None
 
 /// What is read and can change after INIT.
-let private changing (scope: Scope) (reads: Reads.Reads) : string list =
+let private changing (scope: Scope) (reads: Watched.Watched) : string list =
     let assigned =
         Inlining.assignedBy (List.collect (fun (t: Transition) -> t.Body) scope.Node.Transitions)
 
@@ -50,7 +50,7 @@ let private rewrite (scope: Scope) (choices: Binder list) (guard: Expr) : string
     let isOwn (e: Expr) : bool =
         Totality.total e
         && not (Walk.localNames e).IsEmpty
-        && Reads.isConstant (Reads.ofExprs scope.Node [ e ])
+        && Watched.isConstant (Watched.ofExprs scope.Node [ e ])
 
     let areSeparate (own: Expr) (moving: Expr) : bool =
         isOwn own && (Walk.localNames moving).IsEmpty

@@ -56,12 +56,7 @@ let negate (e: Expr) : Expr =
     | _ -> make TBool (Unary(UnaryOp.Not, e))
 
 /// The node's variables that an expression in normal form reads.
-let rec variablesOf (e: Expr) : Set<string> =
-    match e.Node with
-    | Variable name -> Set.singleton name
-    | _ ->
-        Walk.children e
-        |> List.fold (fun read inner -> read + variablesOf inner) Set.empty
+let variablesOf (e: Expr) : Set<string> = Reads.variables (Reads.through [] [ e ])
 
 /// Whether an expression has one value throughout a node's life.
 let isConstant (e: Expr) : bool =

@@ -16,41 +16,12 @@ type Cone =
     }
 
 /// Variables of the local node and record types looked at, through functions.
-let private reads (program: Program) (node: Node) (es: Expr list) =
-    let functions =
-        Map.ofList (
-            (program.Functions |> List.map (fun f -> f.Name, f.Body))
-            @ (node.Functions |> List.map (fun f -> f.Name, f.Body))
-        )
-
-    let rec go (e: Expr) : (Set<string> * Set<string>) seq =
-        Walk.all e
-        |> Seq.collect (fun e ->
-            match e.Node with
-            | Variable v -> Seq.singleton (Set.singleton v, Set.empty)
-            | Known p -> Seq.singleton (Set.empty, Set.singleton p.Record)
-            | SetComprehension(_, qs)
-            | MapComprehension(_, _, qs) ->
-                qs
-                |> Seq.choose (fun q ->
-                    match q with
-                    | FromKnown p -> Some(Set.empty, Set.singleton p.Record)
-                    | Generate _
-                    | Condition _
-                    | FromPublished _ -> None)
-            | CallFunction(f, _)
-            | CallNodeFunction(_, f, _) ->
-                (match Map.tryFind f functions with
-                 | Some body -> go body
-                 | None -> Seq.empty)
-            | _ -> Seq.empty)
-
-    let found = es |> Seq.collect go |> List.ofSeq
-    found |> List.map fst |> Set.unionMany, found |> List.map snd |> Set.unionMany
+let private reads (node: Node) (es: Expr list) : Set<string> * Set<string> =
+    let found = Reads.atNode node es
+    Reads.variables found, Reads.known found
 
 /// What a transition that matters reads: its trigger, and of its body what decides anything that matters.
 let private transitionReads
-    (program: Program)
     (node: Node)
     (matters: string -> bool)
     (published: string -> bool)
@@ -88,7 +59,7 @@ let private transitionReads
             | _ -> Walk.statementExprs s)
         |> List.ofSeq
 
-    let variables, records = reads program node (guards @ effects)
+    let variables, records = reads node (guards @ effects)
 
     let looked =
         trigger
@@ -128,38 +99,29 @@ let inside (program: Program) (record: string) =
 /// What the checked formulas read.
 let seeds (program: Program) (model: Model) (invariants: Property list) =
     let formulas =
-        (invariants |> List.map _.Formula) @ model.GlobalBounds
-        |> Seq.collect Walk.all
-        |> List.ofSeq
+        Reads.inProgram program ((invariants |> List.map _.Formula) @ model.GlobalBounds)
 
     let fromFormulas =
-        formulas
-        |> List.choose (fun e ->
-            match e.Node with
-            | NodeVariable(_, role, v) -> Some(role, v)
-            | _ -> None)
+        [
+            for read in formulas do
+                match read with
+                | Reads.Source.NodeVariable(role, v) -> role, v
+                | _ -> ()
+        ]
 
     let published =
-        formulas
-        |> List.collect (fun e ->
-            match e.Node with
-            | Published p -> [ p.Record ]
-            | SetComprehension(_, qs)
-            | MapComprehension(_, _, qs) ->
-                qs
-                |> List.choose (fun q ->
-                    match q with
-                    | FromPublished p -> Some p.Record
-                    | Generate _
-                    | Condition _
-                    | FromKnown _ -> None)
-            | _ -> [])
+        [
+            for read in formulas do
+                match read with
+                | Reads.Source.Published record -> record
+                | _ -> ()
+        ]
 
     let fromBounds =
         model.Bounds
         |> List.collect (fun (role, e) ->
             match program.Nodes |> List.tryFind (fun n -> n.Role = role) with
-            | Some node -> reads program node [ e ] |> fst |> Set.toList |> List.map (fun v -> role, v)
+            | Some node -> reads node [ e ] |> fst |> Set.toList |> List.map (fun v -> role, v)
             | None -> [])
 
     let fromInitials =
@@ -199,7 +161,7 @@ let private grow (program: Program) (cone: Cone) : Cone =
                     | _ -> false)
 
             let add (trigger: Transition option) body (cone: Cone) =
-                let variables, records = transitionReads program node matters published trigger body
+                let variables, records = transitionReads node matters published trigger body
 
                 { cone with
                     Variables = cone.Variables + Set.map (fun v -> node.Role, v) variables

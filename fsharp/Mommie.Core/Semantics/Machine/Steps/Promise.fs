@@ -47,24 +47,12 @@ let reads (node: Node) (until: Pattern) : string list * int list =
         |> Set.unionMany
         |> (fun all -> all - own)
 
-    let inside condition =
-        expressions |> List.exists (Walk.exists condition)
-
-    let calls =
-        inside (fun e ->
-            match e.Node with
-            | CallNodeFunction _ -> true
-            | _ -> false)
+    let read = Reads.variables (Reads.atNode node expressions)
 
     let variables =
         node.Variables
         |> List.indexed
-        |> List.filter (fun (_, v) ->
-            calls
-            || inside (fun e ->
-                match e.Node with
-                | Variable x -> x = v.Name
-                | _ -> false))
+        |> List.filter (fun (_, v) -> read.Contains v.Name)
         |> List.map fst
 
     Set.toList names, variables
