@@ -579,6 +579,10 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
                     @ silent
                     @ (unmet |> List.map (Search.VacuityWarnings.describe model))
                     @ oversized started
+                    @ (if verdict.IsHolds && not options.SafetyOnly then
+                           RetiredReads.find started e.Sample
+                       else
+                           [])
                 )
         }
 

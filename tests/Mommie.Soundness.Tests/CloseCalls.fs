@@ -5,7 +5,7 @@ open System.Numerics
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
-open Mommie.Testing.Random.Editing
+open Mommie.Core.Model.Editing
 open Mommie.Soundness.Tests.Exploration
 
 /// The valuations that agree with `Bits` on `Mask`.

@@ -8,7 +8,7 @@ open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Testing.Random
-open Mommie.Testing.Random.Editing
+open Mommie.Core.Model.Editing
 
 /// What a rewrite does to the runs of a program.
 [<RequireQualifiedAccess>]

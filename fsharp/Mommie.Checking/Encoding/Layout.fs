@@ -41,9 +41,6 @@ type Layout(world: World) =
     let plan = world.Plan
     let published = world.PublishedAt.Values |> Seq.sort |> Array.ofSeq
 
-    let retired =
-        world.Instances |> Array.filter (fun i -> i.Retired >= 0) |> Array.map _.Retired
-
     let placesOf (p: Value) =
         world.Instances
         |> Array.filter (fun i -> Value.Same(i.Principal, p))
@@ -56,7 +53,7 @@ type Layout(world: World) =
                     i.Queues
                     i.Fired
                     i.Known
-                    [| i.Retired |]
+                    [| i.Retired; i.Sent |]
                 ])
         |> Array.filter (fun place -> place >= 0)
 
@@ -83,8 +80,7 @@ type Layout(world: World) =
             (shared |> Array.map (fun places -> places, false))
             (owners |> Array.map (fun p -> placesOf p, true))
         |> Array.mapi (fun i (places, publishes) ->
-            let counted, rest =
-                places |> Array.partition (fun place -> not (Array.contains place retired))
+            let counted, rest = places |> Array.partition (fun place -> place < world.Counted)
 
             {
                 Index = i

@@ -101,10 +101,21 @@ let exploreAmong
     let initials = states.Count
     let mutable next = 0
     let found = HashSet<struct (int * int * bool)>()
+    let taken = HashSet<Duty>()
+
+    let isTimely (duty: Duty) : bool =
+        duty.Kind.IsTransition
+        && Timeouts.isTimely world.Plan world.Instances[duty.Instance].Plan.Transitions[duty.Transition].Transition
+
+    // A due action without a step would make every run unfair, and every property hold. Only TIMELY removes steps.
+    let checkDue (duty: Duty) : unit =
+        if not (taken.Contains duty || isTimely duty) then
+            stop "an action is due but has no step, which is a bug in the checker"
 
     while next < states.Count && stopped.IsNone do
         let state = states[next]
         found.Clear()
+        taken.Clear()
 
         machine.Successors(
             state,
@@ -112,6 +123,7 @@ let exploreAmong
                 match failure with
                 | Some f -> stop ("a step of the machine has no value: " + f.Message)
                 | None ->
+                    move.Does |> ValueOption.iter (taken.Add >> ignore)
                     let target = reach successor
 
                     if target >= 0 then
@@ -134,7 +146,14 @@ let exploreAmong
             |]
 
         let mine = SortedSet<int>()
-        machine.Owed(state, (fun d -> mine.Add(dutyNumber d) |> ignore))
+
+        machine.Owed(
+            state,
+            fun d ->
+                checkDue d
+                mine.Add(dutyNumber d) |> ignore
+        )
+
         owed.Add(Array.ofSeq mine)
         next <- next + 1
 

@@ -104,7 +104,7 @@ type SharedClosures(store: Store, shared: SharedSuccessors, late: Set<Deferrable
             for f in late do
                 let i = shared.Families[f].[0]
                 let m = moves[i]
-                let places = Deferrable.touches world world.Instances[m.Instance] m.Transition
+                let places = Deferrable.touches world.Instances[m.Instance] m.Transition
 
                 touches[i] <-
                     Array.init g.Slots (fun slot ->

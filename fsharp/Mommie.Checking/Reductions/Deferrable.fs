@@ -26,27 +26,29 @@ let private possible (world: World) =
     && not plan.Oracle
     && world.Model.GlobalBounds.IsEmpty
 
-let private externs (program: Program) (body: Statement list) =
-    Walk.statements body
-    |> Seq.choose (fun s ->
-        match s.Node with
-        | LocalExtern(_, f, _)
-        | CallExtern(f, _) -> program.Externs |> List.tryFind (fun e -> e.Name = f)
-        | _ -> None)
-    |> List.ofSeq
+/// Whether the statement only adds to what other nodes can see. A history that is restored may have less in it, a retired statement is an error
+/// for later firings, and a citation can make that error go away.
+let private grows (world: World) (s: Statement) : bool =
+    match s.Node with
+    | LocalExtern(_, name, _)
+    | CallExtern(name, _) ->
+        world.Program.Externs
+        |> List.exists (fun e -> e.Name = name && e.Kind = ExternKind.Stateful)
+    | PublishStatement p -> (RetireCheck.citing world.Recitable p).IsEmpty
+    | Retire _ -> false
+    | LocalValue _
+    | Assign _
+    | AssignAt _
+    | If _
+    | ForEach _
+    | Emit _
+    | Assert _ -> true
 
-/// A history that is restored may have less in it, and a statement retired is an error for later firings. A periodic transition may have no last firing.
-let private grows (program: Program) (t: Transition) =
+/// A periodic transition may have no last firing.
+let private isDeferrable (world: World) (t: Transition) : bool =
     t.On.IsNone
     && not (isPeriodic t)
-    && externs program t.Body |> List.forall (fun e -> e.Kind = ExternKind.Stateful)
-    && not (
-        Walk.statements t.Body
-        |> Seq.exists (fun s ->
-            match s.Node with
-            | Retire _ -> true
-            | _ -> false)
-    )
+    && Seq.forall (grows world) (Walk.statements t.Body)
 
 /// The record types that a body publishes whenever it runs, and all that it may publish.
 let private publishes (body: Statement list) : Set<string> * Set<string> =
@@ -101,7 +103,7 @@ let choose (world: World) (without: Set<Name>) : Set<Name> =
                 for t in n.Transitions do
                     let name = n.Node.Role, t.Transition.Name
 
-                    if grows program t.Transition && not (without.Contains name) then
+                    if isDeferrable world t.Transition && not (without.Contains name) then
                         name, publishes t.Transition.Body
         ]
 
@@ -136,7 +138,7 @@ type Touch =
     | Reads
 
 /// How the firings of a node's transition read and write its components, by place.
-let touches (world: World) (instance: Instance) (transition: int) : Map<int, Touch> =
+let touches (instance: Instance) (transition: int) : Map<int, Touch> =
     let node = instance.Plan.Node
     let t = instance.Plan.Transitions[transition].Transition
 

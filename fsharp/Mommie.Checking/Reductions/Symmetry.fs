@@ -20,23 +20,11 @@ open Mommie.Checking.Reductions.Renaming
 /// Up to this many permutations, trying all of them from tables is faster than sorting.
 let private mostTabulated: int = 24
 
+/// Every expression of the program and the MODEL, subexpressions included.
 let private expressions (world: World) : Expr list =
-    let program, model = world.Program, world.Model
-
-    (program.Nodes |> List.collect Walk.nodeExprs)
-    @ (program.Functions |> List.map _.Body)
-    @ (program.Properties |> List.map _.Formula)
-    @ program.Assumptions
-    @ (program.Faults |> List.choose _.AtMost)
-    @ (model.Constants |> List.map snd)
-    @ Option.toList model.Faulty
-    @ [ model.Ints ]
-    @ (model.Inputs |> List.map (fun (_, _, e) -> e))
-    @ (model.InputsOf |> List.collect (fun (_, only, e) -> [ only; e ]))
-    @ (model.Bounds |> List.map snd)
-    @ model.GlobalBounds
-    @ (model.Lies |> List.collect _.Conditions)
-    @ (model.Externs |> List.map _.Body)
+    Walk.visited (fun visitor ->
+        Walk.program visitor world.Program
+        Walk.model visitor world.Model)
 
 /// The sets of principals and of opaque values that occur in values of the type.
 let rec private inside (world: World) (seen: Set<string>) (t: Type) : Type list =
@@ -61,7 +49,6 @@ let rec private inside (world: World) (seen: Set<string>) (t: Type) : Type list 
 /// The principals and opaque values that some expression names.
 let named (world: World) : Set<string> =
     expressions world
-    |> Seq.collect Walk.all
     |> Seq.choose (fun e ->
         match e.Node with
         | PrincipalAtom n
@@ -71,7 +58,7 @@ let named (world: World) : Set<string> =
 
 /// The sets of values within which nothing tells one from another, each of at least two.
 let classes (world: World) : Value list list =
-    let all = expressions world |> Seq.collect Walk.all |> List.ofSeq
+    let all = expressions world
     let named = named world
 
     // FOREACH over a set tries some orders, to see whether they matter: where there are many, not all.

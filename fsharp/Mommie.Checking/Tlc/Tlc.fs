@@ -183,7 +183,7 @@ let private result (emitted: Emit.ModelEmission) (report: Report) verdict proper
         Bounds =
             (plan.Limits |> List.map _.Text)
             @ plan.Bounds
-            @ (if (Walk.retired plan.Program.Nodes).IsEmpty then
+            @ (if (RetireCheck.retired plan.Program.Nodes).IsEmpty then
                    []
                else
                    [ "TLC does not look whether what is RETIREd is used again; verify does" ])

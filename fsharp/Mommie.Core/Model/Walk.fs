@@ -127,13 +127,16 @@ let rec statements (body: Statement list) : Statement seq =
             | Retire _ -> ()
     }
 
-let rec private citationPatterns (c: Citation) =
-    match c with
-    | CitePattern p -> [ p ]
-    | CiteForall(_, c) -> citationPatterns c
+/// The generators of a citation, outermost first, and its pattern.
+let rec flatten (citation: Citation) : Generator list * Pattern =
+    match citation with
+    | CitePattern p -> [], p
+    | CiteForall(generators, inner) ->
+        let more, p = flatten inner
+        generators @ more, p
 
 /// The patterns cited by a PUBLISH.
-let citedPatterns (p: Publish) = List.collect citationPatterns p.Citing
+let citedPatterns (p: Publish) = p.Citing |> List.map (flatten >> snd)
 
 /// The expressions of a citation: the sets of its FORALLs, and those of its pattern.
 let rec citationExprs (c: Citation) : Expr list =
@@ -208,27 +211,10 @@ let maxFields = 64
 /// The fields of the record bound to the name that the expression reads, as bits; all bits where it uses the record otherwise.
 let rec fieldsRead (name: string) (e: Expr) : int64 =
     match e.Node with
-    | Field({ Node = Local n }, _, i) when n = name -> 1L <<< i
+    // The index of a univalent part's field is not its index in the record.
+    | Field({ Node = Local n; Type = t }, _, i) when n = name && not t.IsTPart -> 1L <<< i
     | Local n when n = name -> -1L
     | _ -> children e |> List.fold (fun mask c -> mask ||| fieldsRead name c) 0L
-
-/// The record types of which a node promises by RETIRE to need no statement again: not those that some PUBLISH cites, for a citation may bring a statement back.
-let retired (nodes: Node list) : Set<string> =
-    let statements = nodes |> List.collect nodeStatements
-
-    let cited =
-        statements
-        |> List.collect (fun s ->
-            match s.Node with
-            | PublishStatement p -> citedPatterns p |> List.map _.Record
-            | _ -> [])
-
-    statements
-    |> List.choose (fun s ->
-        match s.Node with
-        | Retire p when not (List.contains p.Record cited) -> Some p.Record
-        | _ -> None)
-    |> Set.ofList
 
 /// What a walk calls, each before what is inside.
 type Visitor =
@@ -341,3 +327,53 @@ let transition (v: Visitor) (t: Transition) : unit =
     Option.iter (pattern v) t.Unless
     t.Delay |> Option.iter (fun d -> Option.iter (expr v) d.Times)
     List.iter (statement v) t.Body
+
+/// Visits everything in a NODE.
+let node (v: Visitor) (n: Node) : unit =
+    n.Variables |> List.iter (_.Initial >> expr v)
+    n.Functions |> List.iter (_.Body >> expr v)
+    n.Init |> Option.iter (List.iter (statement v))
+    List.iter (transition v) n.Transitions
+
+/// Visits everything in a program but its MODELs.
+let program (v: Visitor) (p: Program) : unit =
+    List.iter (expr v) p.Assumptions
+    p.Faults |> List.choose _.AtMost |> List.iter (expr v)
+    p.Functions |> List.iter (_.Body >> expr v)
+    List.iter (node v) p.Nodes
+    p.Properties |> List.iter (_.Formula >> expr v)
+
+/// Visits everything in a MODEL.
+let model (v: Visitor) (m: Model) : unit =
+    List.map snd m.Constants
+    @ List.choose id [ m.Faulty; Some m.Ints; m.Longest; m.Deepest ]
+    @ (m.Inputs |> List.map (fun (_, _, most) -> most))
+    @ (m.InputsOf |> List.collect (fun (_, only, most) -> [ only; most ]))
+    @ List.map snd m.Bounds
+    @ m.GlobalBounds
+    @ (m.Lies |> List.collect _.Conditions)
+    @ (m.Externs |> List.map _.Body)
+    |> List.iter (expr v)
+
+/// Every expression that a walk visits, subexpressions included.
+let visited (walk: Visitor -> unit) : Expr list =
+    let found = ResizeArray<Expr>()
+    walk { nothing with Expr = found.Add }
+    List.ofSeq found
+
+/// The local names that a walk finds used but not bound. No name hides another.
+let freeNames (walk: Visitor -> unit) : Set<string> =
+    let bound = ResizeArray<string>()
+
+    walk
+        { nothing with
+            Binder = _.Name >> bound.Add
+        }
+
+    set
+        [
+            for e in visited walk do
+                match e.Node with
+                | Local name when not (bound.Contains name) -> name
+                | _ -> ()
+        ]

@@ -193,7 +193,7 @@ let private retire (at: Position) (span: Span) (pattern: Pattern) : unit =
 
     evaluatePattern at.Env pattern
 
-    if isUsed && (Walk.retired at.Env.Program.Nodes).Contains pattern.Record then
+    if isUsed then
         let isHarmless =
             approximate at.Env span "whether a trigger needs what this retires" Sort.Bool
 

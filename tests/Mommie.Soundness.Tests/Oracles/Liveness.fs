@@ -9,7 +9,6 @@ open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Plan
 open Mommie.Checking.Result
 open Mommie.Checking.Liveness
-open Mommie.Testing.Random
 open Mommie.Soundness.Tests
 open Mommie.Soundness.Tests.Oracles.Subject
 

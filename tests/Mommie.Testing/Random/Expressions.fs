@@ -563,6 +563,7 @@ and private fieldForm (scope: Scope) (wish: Wish) (isQuorum: bool) (t: Type) : F
                 6, FieldForm.Univalent
                 many, FieldForm.Multivalent
                 many, FieldForm.BindMap
+                many, FieldForm.SameMap
             ]
 
 /// A field's constraint, and the map that it binds.
@@ -579,15 +580,16 @@ and private fieldConstraint (scope: Scope) (depth: int) (wish: Wish) (issuer: Ty
         []
     | FieldForm.Univalent -> [], []
     | FieldForm.Multivalent -> [ $"{name} == *;" ], []
-    | FieldForm.BindMap
+    | FieldForm.BindMap -> bindMap ()
     | FieldForm.SameMap ->
-        match named (TMap(issuer, t)) scope.Locals with
+        match named (TMap(issuer, t)) (scope.Locals @ variables scope @ scope.Schema.Constants) with
         | bound :: _ -> [ $"{name} == *{bound};" ], []
         | [] -> bindMap ()
 
 and private recordFor (scope: Scope) (wish: Wish) : Signature =
     let fits (r: Signature) : bool =
         match wish.Form, Option.map fst wish.Part with
+        | Some(Construct.Field FieldForm.SameMap), _ -> r = scope.Schema.Records.Head
         | Some(Construct.Field _), _
         | _, Some Position.FieldConstraint -> not r.Parameters.IsEmpty && canBuild scope r.Result
         | _, Some Position.WholeRecord -> canBuild scope r.Result
@@ -601,8 +603,20 @@ and pattern (scope: Scope) (place: Position) (depth: int) (wish: Wish) : string 
     let choices = scope.Choices
     let r = recordFor scope wish
     let form = issuerForm scope place wish
-    let slot, issuer, issuers = issuerSlot scope depth wish form
     let isQuorum = not (form.IsAny || form.IsPrincipal || form.IsOneOf)
+    let binder = if choices.Chance 70 then [ choices.Fresh "r" ] else []
+    let whole = [ for b in binder -> b, r.Result ]
+
+    let slot, issuer, issuers =
+        issuerSlot
+            (if not isQuorum && choices.Chance 15 then
+                 bind whole scope
+             else
+                 scope)
+            depth
+            wish
+            form
+
     let fieldForms = r.Parameters |> List.map (snd >> fieldForm scope wish isQuorum)
 
     let agreed =
@@ -611,7 +625,6 @@ and pattern (scope: Scope) (place: Position) (depth: int) (wish: Wish) : string 
         |> List.map (fst >> fst)
 
     let isWhole = agreed.Length = r.Parameters.Length
-    let binder = if choices.Chance 70 then [ choices.Fresh "r" ] else []
 
     let bound =
         [ for b in binder -> b, (if isWhole then r.Result else TPart(r.Name, agreed)) ]
@@ -630,7 +643,7 @@ and pattern (scope: Scope) (place: Position) (depth: int) (wish: Wish) : string 
     let wants (position: Position) (percent: int) : bool =
         Option.map fst wish.Part = Some position || choices.Chance percent
 
-    let whole =
+    let equality =
         if isWhole && canBuild scope r.Result && wants Position.WholeRecord 5 then
             [
                 $"({part own wish Position.WholeRecord r.Result (fun () -> expr own r.Result depth)});"
@@ -639,7 +652,7 @@ and pattern (scope: Scope) (place: Position) (depth: int) (wish: Wish) : string 
             []
 
     let filter =
-        { bind ([ for b in binder -> b, r.Result ] @ (if form.IsOneOf then issuers else [])) scope with
+        { bind (whole @ (if form.IsOneOf then issuers else [])) scope with
             Issuer = Some issuer
         }
 
@@ -654,11 +667,11 @@ and pattern (scope: Scope) (place: Position) (depth: int) (wish: Wish) : string 
     let verifier = if place.IsPublished || choices.Chance 45 then "_" else "ME"
 
     let body =
-        match List.concat constraints @ whole @ where with
+        match List.concat constraints @ equality @ where with
         | [] -> ""
         | all -> " {{ " + String.concat " " all + " }}"
 
-    $"""[{slot}, {verifier}, {auditorSlot own 0 wish}] {String.concat " " (r.Name :: binder)}{body}""",
+    $"""[{slot}, {verifier}, {auditorSlot (if isQuorum then scope else own) 0 wish}] {String.concat " " (r.Name :: binder)}{body}""",
     bind (issuers @ bound @ List.concat maps) scope
 
 let private isDue (scope: Scope) (focus: Focus) : bool =

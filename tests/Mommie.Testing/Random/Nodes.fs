@@ -241,8 +241,13 @@ let private trigger (scope: Scope) (input: Signature option) : string list * Sco
         | None -> [], scope
 
     let clauses, matched =
-        if not (fst first).IsEmpty && choices.Chance 12 then
-            add "ANDWHEN" first
+        if not (fst first).IsEmpty && choices.Chance 15 then
+            let both, inner = add "ANDWHEN" first
+
+            // A pattern may use the names of a later one.
+            match both with
+            | [ a; b ] when input.IsNone && choices.Chance 40 -> [ b.Substring "AND".Length; "AND" + a ], inner
+            | _ -> both, inner
         else
             first
 

@@ -122,6 +122,9 @@ let private schemaOf (choices: Choices) : Schema =
     let declaredRecords = records choices scalars
     let hasDigests = List.contains digest scalars
 
+    let needsMap =
+        choices.Pending.Exists(fun focus -> focus.Construct = Construct.Field FieldForm.SameMap)
+
     let externOf (name: string) (result: Type) : Signature =
         {
             Name = name
@@ -150,6 +153,8 @@ let private schemaOf (choices: Choices) : Schema =
                 "TOKEN", token
                 if choices.Chance 30 then
                     "FIRST", TRole "Alpha"
+                if not hasDigests && (needsMap || choices.Chance 15) then
+                    "SAID", TMap(TRole "Alpha", snd declaredRecords.Head.Parameters.Head)
             ]
         Pure =
             optional Form.Pure 15 "lookup"
@@ -269,8 +274,11 @@ let private model (scope: Scope) (items: string list) : string list =
         for role in scope.Schema.Roles do
             $"""{role.Set} = {{ {String.concat ", " role.Members} }};"""
         "Token = { tok1, tok2, tok3 }; LIMIT = 1; TOKEN = tok1;"
-        if List.contains ("FIRST", TRole "Alpha") scope.Schema.Constants then
-            "FIRST = a_1;"
+        for name, t in scope.Schema.Constants do
+            match t with
+            | TRole _ -> $"{name} = a_1;"
+            | TMap(_, said) -> $"{name} = MAP{{ issuer: {Expressions.literal scope said} | issuer IN A }};"
+            | _ -> ()
         yield! items
         "}"
     ]

@@ -4,7 +4,7 @@ module Mommie.Testing.Random.Shrink
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
-open Mommie.Testing.Random.Editing
+open Mommie.Core.Model.Editing
 
 let private omissions (items: 'a list) : 'a list list =
     [ for i in 0 .. items.Length - 1 -> List.removeAt i items ]

@@ -41,14 +41,6 @@ let none: CitePlan =
         Unheeded = []
     }
 
-/// The generators of a citation, outermost first, and its pattern.
-let rec flatten (citation: Citation) : Generator list * Pattern =
-    match citation with
-    | CitePattern p -> [], p
-    | CiteForall(generators, inner) ->
-        let more, p = flatten inner
-        generators @ more, p
-
 /// One citation of one PUBLISH.
 type private Site =
     {
@@ -58,7 +50,7 @@ type private Site =
         IsPeriodic: bool
     }
 
-    member this.Pattern: Pattern = snd (flatten this.Citation)
+    member this.Pattern: Pattern = snd (Walk.flatten this.Citation)
     member this.Record: string = this.Pattern.Record
 
 let private publishesIn (statements: Statement seq) : Publish list =
@@ -192,7 +184,7 @@ let looks (program: Program) (retire: RetirePlan) (cite: CitePlan) (node: Node) 
         ]
 
     [
-        yield! Polarity.ofSelectors node
+        yield! Polarity.ofCitations node
         for p in patterns do
             {
                 Polarity.Look.Pattern = p

@@ -13,7 +13,7 @@ open Mommie.Core.Semantics.Plan
 let private readNonPositively (node: Node) : Set<string> =
     let ofInit, ofTransitions = Polarity.ofNode node
 
-    let others = Polarity.ofUntil node @ Polarity.ofSelectors node
+    let others = Polarity.ofUntil node @ Polarity.ofCitations node
 
     set
         [

@@ -150,9 +150,11 @@ type Plan =
         /// what *sinks* left out of the program as written
         LeftOut: Sinks.LeftOut
         Model: Model
+        /// the universe of String: the literals of the program as written, in order
+        Strings: string list
         /// the component `byz` is present: some BYZANTINE clause
         Byzantine: bool
-        /// the components `mayCrash` and `crashed` are present: some CRASH clause, and a checked property reads CORRECT or
+        /// the components `mayCrash` and `crashed` are present: some CRASH clause, and a checked invariant or BOUND reads CORRECT or
         /// *crash* is switched off
         Crashes: bool
         /// the component `externs` is present: some EXTERN that is called is answered `Interpreted`, and not EXTERN FREE
@@ -548,8 +550,28 @@ let private tooWide (program: Program) byzantine (looked: string list) =
             $"{r.Name} has {r.Fields.Length} fields, and the checker takes {Walk.maxFields} at most where liars make records up or quorums ask for them"
         |> Diagnostic.withMend $"Put some of the fields into a RECORD of their own, and that into {r.Name}.")
 
+let private strings (program: Program) : string list =
+    [
+        for e in Walk.visited (fun visitor -> Walk.program visitor program) do
+            match e.Node with
+            | StringLiteral text -> text
+            | _ -> ()
+    ]
+    |> List.distinct
+    |> List.sort
+
 /// The plan for the invariants (None) or for one temporal property.
-let private makeFor (live: Property option) (reductions: Set<Reduction>) (program: Program) (model: Model) : Plan =
+let private makeFor (live: Property option) (reductions: Set<Reduction>) (written: Program) (model: Model) : Plan =
+    let program, model = IssuerSets.normalize written model
+
+    let live =
+        live
+        |> Option.map (fun p ->
+            if obj.ReferenceEquals(program, written) then
+                p
+            else
+                IssuerSets.inProperty written p)
+
     let definitions = model.Externs |> List.map (fun d -> d.Name, d) |> Map.ofList
 
     let isDefined f = definitions.ContainsKey f
@@ -682,20 +704,15 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (progra
             n
 
     let readsCorrect =
-        invariants
-        |> List.exists (fun p ->
-            Walk.exists
-                (fun e ->
-                    match e.Node with
-                    | BuiltinCall(Builtin.Correct, _) -> true
-                    | _ -> false)
-                p.Formula)
+        (Reads.inProgram program (List.map (fun (p: Property) -> p.Formula) invariants @ model.GlobalBounds)).Contains
+            Reads.Source.Correct
 
     {
         Reductions = reductions
         Program = program
         LeftOut = leftOut
         Model = model
+        Strings = strings written
         Byzantine = byzantine
         Crashes =
             (readsCorrect || not (reductions.Contains Crash))
@@ -716,9 +733,15 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (progra
         Live = live |> Option.map (liveness program retire cite)
         Invariants = invariants
         Temporal = temporal
-        Bounds = bounds model byzantine externs junk @ describe leftOut
+        Bounds =
+            bounds model byzantine externs junk
+            @ SkippedChecks.describe written
+            @ describe leftOut
         Limits = limits program model byzantine looked (answeredBy Choice)
-        Problems = (nodes |> List.collect (fun (_, _, p) -> p)) @ tooWide program byzantine looked
+        Problems =
+            (nodes |> List.collect (fun (_, _, p) -> p))
+            @ tooWide program byzantine looked
+            @ IssuerSets.problems live.IsSome program model
     }
 
 /// Decides the state of the MODEL. `reductions` are those switched on.

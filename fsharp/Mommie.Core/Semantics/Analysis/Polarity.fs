@@ -27,8 +27,8 @@ type Look =
         IsTrigger: bool
     }
 
-/// The looks of INIT, of each transition of a node in source order, of the UNTIL clauses of its PUBLISHs, and inside its CITING and
-/// RETIRE patterns. Node FUNCTIONs count where they are called, in the sense of the call.
+/// The looks of INIT, of each transition of a node in source order, of the UNTIL clauses of its PUBLISHs, and inside its CITING
+/// patterns. Node FUNCTIONs count where they are called, in the sense of the call.
 let private analyse (node: Node) =
     let nodeFunctions =
         node.Functions |> List.map (fun (f: Function) -> f.Name, f) |> Map.ofList
@@ -53,7 +53,43 @@ let private analyse (node: Node) =
                | None -> [])
         | SetComprehension(head, qs) -> expr false head @ List.collect qualifier qs
         | MapComprehension(k, v, qs) -> mixed [ k; v ] @ List.collect qualifier qs
-        | _ -> mixed (Walk.children e)
+        | Binary _
+        | Unary _
+        | IntLiteral _
+        | StringLiteral _
+        | BoolLiteral _
+        | Nil
+        | EnumMember _
+        | Me
+        | Issuer
+        | NoOneSet
+        | AnyoneSet
+        | RoleSet _
+        | Constant _
+        | PrincipalAtom _
+        | OpaqueAtom _
+        | Local _
+        | Variable _
+        | NodeVariable _
+        | CallFunction _
+        | CallPure _
+        | CallReads _
+        | MakeRecord _
+        | BuiltinCall _
+        | Choose _
+        | Always _
+        | Eventually _
+        | LeadsTo _
+        | Field _
+        | TupleItem _
+        | MapAt _
+        | SeqAt _
+        | With _
+        | Tuple _
+        | SetLiteral _
+        | SeqLiteral _
+        | MapLiteral _
+        | Published _ -> mixed (Walk.children e)
 
     and qualifier q =
         match q with
@@ -94,7 +130,11 @@ let private analyse (node: Node) =
 
     let body statements =
         Walk.statements statements
-        |> Seq.collect Walk.statementExprs
+        |> Seq.collect (fun s ->
+            match s.Node with
+            // The RETIRE check depends on what these read.
+            | Retire p -> Walk.patternExprs p
+            | _ -> Walk.statementExprs s)
         |> Seq.collect (expr false)
         |> List.ofSeq
 
@@ -118,6 +158,7 @@ let private analyse (node: Node) =
     (node.Transitions |> List.map (fun t -> t, transition t)),
     until,
     (Walk.nodeStatements node
+     |> List.filter _.Node.IsPublishStatement
      |> List.collect Walk.selectorExprs
      |> List.collect (expr false))
 
@@ -131,7 +172,7 @@ let ofUntil (node: Node) : Look list =
     let _, _, until, _ = analyse node
     until
 
-/// The KNOWNs inside the CITING and RETIRE patterns of a node. Only a temporal property depends on them.
-let ofSelectors (node: Node) : Look list =
+/// The KNOWNs inside the CITING patterns of a node. Only a temporal property depends on them.
+let ofCitations (node: Node) : Look list =
     let _, _, _, inside = analyse node
     inside

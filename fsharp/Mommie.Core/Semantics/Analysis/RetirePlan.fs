@@ -85,7 +85,7 @@ let readsOf (record: string) (node: Node) : Polarity.Look list =
     ofInit
     @ List.collect snd ofTransitions
     @ Polarity.ofUntil node
-    @ Polarity.ofSelectors node
+    @ Polarity.ofCitations node
     |> List.filter (fun l -> l.Pattern.Record = record)
 
 /// The patterns with which the node may cite statements of the type that it has received.
@@ -113,14 +113,14 @@ let private colocated (program: Program) (model: Model) (node: Node) : Node list
         && not (Set.intersect (principals n) (principals node)).IsEmpty)
 
 let private isCited (program: Program) (record: string) : bool =
-    not ((Walk.retired program.Nodes).Contains record)
+    (RetireCheck.cited program.Nodes).Contains record
 
 let private drops (node: Node) (record: string) : bool =
     not (patternsOf record node).IsEmpty
     && not ((Growth.Retirement.negated node).Contains record)
 
 /// Whether the node might miss a statement that it has retired, although the reduced machine finds no trigger that uses one.
-/// That check skips cited types, and lets other issuers, whose statements need not arrive, fill a quorum of a type that is dropped.
+/// That check accepts a citation that came before the RETIRE, and lets other issuers, whose statements need not arrive, fill a quorum of a type that is dropped.
 let private mayMiss (program: Program) (node: Node) (record: string) : bool =
     let namesStatement (l: Polarity.Look) : bool =
         l.IsTrigger
@@ -149,18 +149,9 @@ let private chooses (isChosen: string -> bool) (node: Node) (e: Expr) : bool =
         | Reads.Source.History name -> isChosen name
         | _ -> false)
 
-/// Whether the slots or fields of a quorum pattern use the issuer set that it binds.
-let usesIssuerSet (p: Pattern) : bool =
-    match p.Issuer with
-    | AtLeast(Some b, _, _)
-    | ExactlyMany(b, _, _) ->
-        Walk.patternExprs p
-        |> List.exists (fun e -> (Walk.localNames e).Contains b.Name)
-    | _ -> false
-
 /// Why the pattern of a CITING or RETIRE, which evaluates `exprs`, is no test of single statements, if it is none.
 let selectorObstacle (isChosen: string -> bool) (node: Node) (exprs: Expr list) (p: Pattern) : string option =
-    if usesIssuerSet p then
+    if IssuerSets.isUsedIn p then
         Some "uses its own issuer set"
     elif List.exists (chooses isChosen node) exprs then
         Some "calls an EXTERN READS that the MODEL does not define"

@@ -168,6 +168,13 @@ let entries: CatalogueEntry list =
             "mommie verify --cross-check Program.mommie"
             "model-checking.md, Cross-checking"
         entry
+            "MOM4023"
+            "KNOWN needs a retired statement"
+            "In some reachable state, a guard holds only because a KNOWN finds a statement that its node has retired. \
+             A running node has dropped that statement, so the transition may never fire. Invariants are unaffected."
+            "RETIRE [_, _, _] Permit;   and later   WHERE KNOWN [s, ME, NOONE] Permit"
+            "semantics.md, The RETIRE check"
+        entry
             "MOM4030"
             "cannot resume from checkpoint"
             "Resuming needs an undamaged checkpoint and the same tool version, program, MODEL and options \

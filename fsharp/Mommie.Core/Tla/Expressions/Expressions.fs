@@ -2,6 +2,7 @@
 module Mommie.Core.Tla.Expressions
 
 open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
@@ -174,7 +175,10 @@ and private callNodeFunction (s: Scope) role name (args: Expr list) : Expr =
     let reads = Reads.atNode (Plan.nodeOf em.Plan role).Node [ f.Body ]
     let dirty = Reads.variables reads |> Set.exists (fun v -> s.Assigned.ContainsKey v)
 
-    if not dirty && not (Set.exists (fun (read: Reads.Source) -> read.IsHistory) reads && s.Called) then
+    if
+        not dirty
+        && not (Set.exists (fun (read: Reads.Source) -> read.IsHistory) reads && s.Called)
+    then
         let held = trackedIn em role reads |> List.choose (fun r -> Map.tryFind r s.Held)
         Apply(em.Names.Global(Key.nodeFunction role name, name), s.Self :: held @ args)
     else

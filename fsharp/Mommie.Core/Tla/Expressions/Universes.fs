@@ -30,21 +30,6 @@ let twoValues (e: Emission) (opaque: string) =
         Name(e.Demand("second " + opaque, untyped (legal opaque + "2")))
     ]
 
-/// The string literals of a program: the universe of String.
-let private strings (program: Program) =
-    (program.Nodes |> List.collect Walk.nodeExprs)
-    @ (program.Functions |> List.map _.Body)
-    @ (program.Properties |> List.map _.Formula)
-    @ program.Assumptions
-    |> Seq.collect Walk.all
-    |> Seq.choose (fun e ->
-        match e.Node with
-        | StringLiteral s -> Some s
-        | _ -> None)
-    |> Seq.distinct
-    |> Seq.sort
-    |> List.ofSeq
-
 /// The record types reachable from a type, through fields.
 let private reachable (program: Program) (t: Type) =
     let rec go (seen: Set<string>) t =
@@ -89,7 +74,7 @@ let rec ofType (e: Emission) (whose: Whose) (path: string list) (t: Type) : Expr
     match t with
     | TBool -> Name "BOOLEAN"
     | TInt -> Name(e.Demand("ints", "Ints"))
-    | TString -> Set(strings e.Program |> List.map String)
+    | TString -> Set(e.Plan.Strings |> List.map String)
     | TPrincipal -> principals e
     | TRole r -> roleSet e r
     | TEnum name ->

@@ -2,6 +2,7 @@
 module Mommie.Core.Tla.Functions
 
 open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
@@ -157,7 +158,9 @@ let nodeFunctionDefinition (e: Emission) role (f: Mommie.Core.Model.Tree.Functio
     e.Names.StartDefinition()
     let self = e.Names.Fresh "self"
     let reads = Reads.atNode (Plan.nodeOf e.Plan role).Node [ f.Body ]
-    let held = trackedIn e role reads |> List.map (fun r -> r, e.Names.Fresh("held" + legal r))
+
+    let held =
+        trackedIn e role reads |> List.map (fun r -> r, e.Names.Fresh("held" + legal r))
 
     let place =
         { outside e with

@@ -18,7 +18,7 @@ let isEffective (e: Emission) (p: Publish) : bool =
 /// The matches of a citation among statements.
 let private select (scope: Scope) (statements: Expr) (citation: Citation) : Expr =
     let names = scope.Emission.Names
-    let generators, p = CitePlan.flatten citation
+    let generators, p = Walk.flatten citation
     let name = names.Fresh "stm"
 
     let bind (scope: Scope) (g: Generator) : Bound * Scope =
@@ -46,7 +46,7 @@ let private attach (citations: Citation list) (carrier: Expr) (r: Run) (v: Cited
 
     let evidence =
         citations
-        |> List.filter (fun c -> (snd (CitePlan.flatten c)).Record = v.Record)
+        |> List.filter (fun c -> (snd (Walk.flatten c)).Record = v.Record)
         |> List.map (fun c -> select r.Scope (citable ()) c)
         |> List.fold union (Set [])
 

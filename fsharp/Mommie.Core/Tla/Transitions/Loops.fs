@@ -29,49 +29,15 @@ let private callsOut (em: Emission) (body: Statement list) =
             | Plan.Answer.Choice -> true
         | _ -> false)
 
-/// Whether the order of the iterations cannot matter, seen from the text alone: each iteration reads nothing that another one writes,
-/// and writes only by adding to sets or at a key of its own.
+/// Whether the order of the iterations cannot matter, seen from the text alone.
 let private orderFree (em: Emission) role (b: Binder) (body: Statement list) =
-    let all = Walk.statements body |> List.ofSeq
-
-    let written =
-        all
-        |> List.choose (fun s ->
-            match s.Node with
-            | Assign(v, _)
-            | AssignAt(v, _, _) -> Some v
-            | _ -> None)
-        |> Set.ofList
-
-    let clean (e: MExpr) =
-        Set.isEmpty (Set.intersect written (variablesRead em role e))
-
-    let ownKey (k: MExpr) =
-        match k.Node with
-        | ExprNode.Local n -> n = b.Name
-        | ExprNode.Tuple items -> items |> List.exists (fun i -> i.Node = ExprNode.Local b.Name)
-        | _ -> false
-
-    all
-    |> List.forall (fun s ->
-        match s.Node with
-        | LocalValue(_, e)
-        | Assert e
-        | StatementNode.If(e, _, _)
-        | ForEach(_, e, _) -> clean e
-        | LocalExtern(_, _, es)
-        | CallExtern(_, es)
-        | Emit(_, es) -> List.forall clean es
-        | Assign(v, e) ->
-            match e.Node with
-            | Binary(BinaryOp.Union, { Node = Variable w }, added)
-            | Binary(BinaryOp.Union, added, { Node = Variable w }) -> w = v && clean added
-            | _ -> false
-        | AssignAt(_, k, e) -> ownKey k && clean k && clean e
-        | PublishStatement p ->
-            List.forall clean [ p.Verifiers; p.Auditors; p.Record ]
-            && not (Cites.isEffective em p)
-        | Retire p -> not (Retires.isEffective em role p.Record))
+    LoopOrder.isIndependent (Plan.nodeOf em.Plan role).Node b body
+    && Walk.statements body
+       |> Seq.forall (fun s ->
+           match s.Node with
+           | PublishStatement p -> not (Cites.isEffective em p)
+           | Retire p -> not (Retires.isEffective em role p.Record)
+           | _ -> true)
 
 let private mayFail (item: Item) : bool = item.IsChecked || item.IsNeeded
 

@@ -21,13 +21,7 @@ let private reads (node: Node) (es: Expr list) : Set<string> * Set<string> =
     Reads.variables found, Reads.known found
 
 /// What a transition that matters reads: its trigger, and of its body what decides anything that matters.
-let private transitionReads
-    (node: Node)
-    (matters: string -> bool)
-    (published: string -> bool)
-    trigger
-    body
-    =
+let private transitionReads (node: Node) (matters: string -> bool) (published: string -> bool) trigger body =
     let patternsOf (t: Transition) = t.When @ Option.toList t.Unless
 
     let guards =
@@ -142,7 +136,24 @@ let seeds (program: Program) (model: Model) (invariants: Property list) =
                 | AssignAt(x, k, e) when not (total k && total e) -> Some(n.Role, x)
                 | _ -> None))
 
-    Set.ofList (fromFormulas @ fromBounds @ fromInitials @ fromAssignments), Set.ofList published
+    // The RETIRE check depends on some citations.
+    let recitable = RetireCheck.recitable program.Nodes
+
+    let citations =
+        [
+            for n in program.Nodes do
+                for p in RetireCheck.publishes n do
+                    for citation in RetireCheck.citing recitable p -> n, p.RecordType, citation
+        ]
+
+    let fromCitations =
+        [
+            for n, _, citation in citations do
+                for v in fst (reads n (Walk.citationExprs citation)) -> n.Role, v
+        ]
+
+    Set.ofList (fromFormulas @ fromBounds @ fromInitials @ fromAssignments @ fromCitations),
+    Set.ofList (published @ [ for _, carrier, _ in citations -> carrier ])
 
 let private grow (program: Program) (cone: Cone) : Cone =
     program.Nodes

@@ -35,45 +35,28 @@ let nothing =
         Records = []
     }
 
-/// UNTIL and CITING do not change the state; they are taken off where they read what is left out.
-let private quiet (matters: string -> bool) (p: Publish) =
-    let readable (pattern: Pattern) =
-        Walk.patternExprs pattern
-        |> List.forall (fun e ->
-            not (
-                Walk.exists
-                    (fun e ->
-                        match e.Node with
-                        | Variable v -> not (matters v)
-                        | CallNodeFunction _ -> true
-                        | _ -> false)
-                    e
-            ))
+/// UNTIL and CITING do not change the state; they are taken off where they read what is left out. The RETIRE check needs the citations of `recitable`.
+let private quiet (recitable: Set<string>) (matters: string -> bool) (p: Publish) : Publish =
+    let isReadable (exprs: Expr list) : bool =
+        not (List.exists (Walk.exists _.Node.IsCallNodeFunction) exprs)
+        && Reads.through [] exprs |> Reads.variables |> Set.forall matters
 
-    let rec citable c =
-        match c with
-        | CitePattern pattern -> readable pattern
-        | CiteForall(gs, c) ->
-            citable c
-            && gs
-               |> List.forall (fun g ->
-                   not (
-                       Walk.exists
-                           (fun e ->
-                               match e.Node with
-                               | Variable v -> not (matters v)
-                               | CallNodeFunction _ -> true
-                               | _ -> false)
-                           g.Source
-                   ))
+    let needed = RetireCheck.citing recitable p
 
     { p with
-        Until = p.Until |> Option.filter readable
-        Citing = p.Citing |> List.filter citable
+        Until = p.Until |> Option.filter (Walk.patternExprs >> isReadable)
+        Citing =
+            p.Citing
+            |> List.filter (fun c -> isReadable (Walk.citationExprs c) || List.contains c needed)
     }
 
 /// The statements that matter.
-let rec private trim (matters: string -> bool) (published: string -> bool) (body: Statement list) : Statement list =
+let rec private trim
+    (recitable: Set<string>)
+    (matters: string -> bool)
+    (published: string -> bool)
+    (body: Statement list)
+    : Statement list =
     body
     |> List.choose (fun s ->
         match s.Node with
@@ -94,23 +77,24 @@ let rec private trim (matters: string -> bool) (published: string -> bool) (body
         | PublishStatement p ->
             Some
                 { s with
-                    Node = PublishStatement(quiet matters p)
+                    Node = PublishStatement(quiet recitable matters p)
                 }
         | If(c, a, b) ->
             Some
                 { s with
-                    Node = If(c, trim matters published a, trim matters published b)
+                    Node = If(c, trim recitable matters published a, trim recitable matters published b)
                 }
         | ForEach(x, e, b) ->
             Some
                 { s with
-                    Node = ForEach(x, e, trim matters published b)
+                    Node = ForEach(x, e, trim recitable matters published b)
                 }
         | _ -> Some s)
 
 /// The program without what the checked invariants do not depend on, and what was left out of it.
 let prune (program: Program) (model: Model) (invariants: Property list) : Program * LeftOut =
     let variables, published = seeds program model invariants
+    let recitable = RetireCheck.recitable program.Nodes
 
     let cone =
         fix
@@ -168,13 +152,13 @@ let prune (program: Program) (model: Model) (invariants: Property list) : Progra
 
             { node with
                 Variables = node.Variables |> List.filter (fun (v: Variable) -> matters v.Name)
-                Init = node.Init |> Option.map (trim matters publishes)
+                Init = node.Init |> Option.map (trim recitable matters publishes)
                 Transitions =
                     node.Transitions
                     |> List.filter (fun t -> cone.Transitions.Contains(node.Role, t.Name))
                     |> List.map (fun t ->
                         { t with
-                            Body = trim matters publishes t.Body
+                            Body = trim recitable matters publishes t.Body
                         })
             }
             |> withoutUncalled)

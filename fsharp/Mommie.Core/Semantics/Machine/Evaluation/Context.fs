@@ -81,6 +81,18 @@ type Context(world: World, liar: Universe.Liar) =
 
     member val Answers = List<struct (string * Value[] * Value)>() with get
 
+    /// The results of EXTERNs that this run of a body has chosen, by call.
+    member val Chosen = List<struct (Value * Value)>() with get
+
+    /// Whether the statement was cited to the local node; set by `Firing`.
+    member val WasCited: Used -> bool = (fun _ -> false) with get, set
+
+    /// Whether the local node has retired the statement, and no citation brings it back. A trace of running nodes does not show citations.
+    member this.HasLost(used: Used) : bool =
+        this.Instance.Retired >= 0
+        && contains this.State[this.Instance.Retired] (tuple [| ofString used.Record; used.Issuer; used.Value |])
+        && not (world.Recitable.Contains used.Record && (this.Running || this.WasCited used))
+
     /// Statements published to itself, by tracked index; taken into `known` at the end of the firing.
     member val OwnHeld = List<struct (int * Value)>() with get
 

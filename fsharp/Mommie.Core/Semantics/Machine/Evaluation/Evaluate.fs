@@ -209,8 +209,25 @@ type Compiler(world: World) =
 
         let expressions = Walk.patternExprs p
 
+        // What the node holds is not part of the view, and a result that is chosen would be lost.
+        let isInView (n: NodePlan) (read: Reads.Source) : bool =
+            match read with
+            | Reads.Source.Known record -> not (List.contains record n.Tracked)
+            | Reads.Source.History _ -> false
+            | Reads.Source.Variable _
+            | Reads.Source.Pure _
+            | Reads.Source.NodeVariable _
+            | Reads.Source.Published _
+            | Reads.Source.Honest
+            | Reads.Source.Correct -> true
+
+        let isMemoisable (n: NodePlan) : bool =
+            not (List.exists binds expressions)
+            && (Reads.atNode n.Node expressions).Add(Reads.Source.Known p.Record)
+               |> Set.forall (isInView n)
+
         match scope.Node with
-        | Some n when not (List.contains p.Record n.Tracked) && not (List.exists binds expressions) ->
+        | Some n when isMemoisable n ->
             let inquiry = Inquiry(n.Node.Role, p)
 
             let names =
@@ -292,6 +309,7 @@ type Compiler(world: World) =
 
                         let v = universe[ctx.Choose universe.Length]
                         ctx.State.Answered(key, v)
+                        ctx.Chosen.Add(struct (key, v))
                         v
                 | v -> v
 
@@ -382,7 +400,23 @@ type Compiler(world: World) =
             | None -> constant (atom -2L name)
         | Local name ->
             let slot = scope.Slot name
-            fun ctx -> ctx.Frame[slot]
+
+            match e.Type with
+            // While its own pattern is matched, the name of a univalent part has one issuer's whole record.
+            | TPart(recordName, kept) ->
+                let mask =
+                    world.Records[recordName].Fields
+                    |> List.mapi (fun i f -> if List.contains f.Name kept then 1L <<< i else 0L)
+                    |> List.sum
+
+                fun ctx ->
+                    let v = ctx.Frame[slot]
+
+                    if v.Kind = Kind.Record then
+                        part recordName mask v.Items
+                    else
+                        v
+            | _ -> fun ctx -> ctx.Frame[slot]
         | Variable name ->
             match scope.Node with
             | Some n ->

@@ -54,6 +54,8 @@ type Members =
 /// A condition on a record that is not whole yet.
 type Condition =
     | Leaf of Leaf
+    /// a slot or an equality, given the liar, with the fields that it reads. ISSUER in it belongs to an enclosing pattern.
+    | Slot of (Context -> Value -> bool) * reads: int64
     | Members of Members
     | And of Condition * Condition
     | Or of Condition * Condition
@@ -69,9 +71,9 @@ let compile
     (compiler: Compiler)
     (scope: Scope)
     (binder: (string * int) option)
-    (codes: (Code * int64) list)
+    (codes: ((Context -> Value -> bool) * int64) list)
     (expressions: Expr list)
-    (last: (Code * int64) list)
+    (last: ((Context -> Value -> bool) * int64) list)
     (guard: Expr list)
     : Conditions =
     let world = compiler.World
@@ -195,21 +197,12 @@ let compile
                 }
         | _ -> leaf home name e
 
-    let ready (code: Code, reads) =
-        Leaf
-            {
-                Home = own
-                Code = code
-                Reads = reads
-                Relaxed = []
-            }
-
     let name = binder |> Option.map fst |> Option.defaultValue ""
 
     let all =
-        (codes |> List.map ready)
+        (codes |> List.map Slot)
         @ (expressions |> List.map (build own name))
-        @ (last |> List.map ready)
+        @ (last |> List.map Slot)
         @ (guard |> List.map (build own name))
         |> Array.ofList
 
@@ -337,6 +330,17 @@ let search
                     need <- lowest missing
                     members <- None
                     -1
+        | Slot(test, reads) ->
+            match reads &&& every &&& ~~~there with
+            | 0L ->
+                if conditions.Homes[0].Record >= 0 then
+                    own[conditions.Homes[0].Record] <- partly ()
+
+                if test ctx issuer then 1 else 0
+            | missing ->
+                need <- lowest missing
+                members <- None
+                -1
         | Members m ->
             let missing = m.Reads &&& every &&& ~~~there
 

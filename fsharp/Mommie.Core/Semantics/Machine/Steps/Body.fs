@@ -18,27 +18,31 @@ exception AssertFails of span: Span * condition: Expr
 /// A compiled statement.
 type Action = Context -> unit
 
-/// The orders in which a FOREACH is tried, beside the canonical one, to see whether the order matters: all of three members, else
-/// the reverse, and each exchange of neighbours.
-let private otherOrders (items: Value[]) : Value[] list =
+let rec private permutations (items: Value list) : Value list list =
+    match items with
+    | [] -> [ [] ]
+    | _ ->
+        [
+            for i, first in List.indexed items do
+                for rest in permutations (List.removeAt i items) -> first :: rest
+        ]
+
+/// The orders in which a FOREACH is tried besides the canonical one: all of at most `most` members, otherwise the reverse and each
+/// exchange of neighbours.
+let private otherOrders (most: int) (items: Value[]) : Value[] list =
     let swapped i =
         let copy = Array.copy items
         copy[i] <- items[i + 1]
         copy[i + 1] <- items[i]
         copy
 
-    let neighbours = [ 0 .. items.Length - 2 ] |> List.map swapped
-
-    let rotations =
-        if items.Length = 3 then
-            [ [| items[1]; items[2]; items[0] |]; [| items[2]; items[0]; items[1] |] ]
-        else
-            []
-
-    if items.Length = 2 then
-        neighbours
+    if items.Length <= most then
+        permutations (List.ofArray items)
+        |> List.tail
+        |> List.rev
+        |> List.map Array.ofList
     else
-        Array.rev items :: neighbours @ rotations
+        Array.rev items :: List.map swapped [ 0 .. items.Length - 2 ]
 
 /// A RETIRE's pattern as a test of single statements: running nodes ignore the size of a quorum.
 let private singly (p: Pattern) : Pattern =
@@ -176,6 +180,13 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
         fun ctx -> if isTrue (c ctx) then a ctx else b ctx
     | ForEach(b, source, inner) ->
         let isOrdered = source.Type.IsTSeq
+
+        let permuted =
+            if LoopOrder.isIndependent scope.Node.Value.Node b inner then
+                2
+            else
+                LoopOrder.mostPermuted
+
         let source = expr source
         let slot = scope.Slot b.Name
         let inner = compile compiler scope inner
@@ -192,20 +203,23 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
                 run items
             else
                 let start = ctx.State.Copy()
-                let choices = ctx.Position
+                let choices, chosen = ctx.Position, ctx.Chosen.Count
                 let own = ctx.OwnHeld.Count
                 let emitted = ctx.Emitted.Count
                 let answers = ctx.Answers.Count
                 run items
 
-                // An answer chosen inside makes the runs incomparable; its history shows the order anyway.
-                if ctx.Position = choices then
+                // The other orders get the same results for the same calls. Any other choice is among the results that a trace lists.
+                if ctx.Position - choices = ctx.Chosen.Count - chosen then
+                    for struct (call, answer) in Seq.skip chosen ctx.Chosen do
+                        start.Answered(call, answer)
+
                     let result = ctx.State
                     let ownAfter = ctx.OwnHeld.ToArray()
                     let emittedAfter = ctx.Emitted.ToArray()
                     let answersAfter = ctx.Answers.ToArray()
 
-                    for other in otherOrders items do
+                    for other in otherOrders permuted items do
                         ctx.State <- start.Copy()
                         run other
 
@@ -248,6 +262,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
             && scope.Node.Value.Explicit.Contains p.RecordType
 
         let citations = Citing.compile compiler scope p
+        let sent = SentCitations.compile compiler scope p
 
         fun ctx ->
             let v = verifiers ctx
@@ -262,6 +277,9 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
 
             for cite in citations do
                 cite ctx statement
+
+            for note in sent do
+                note ctx v
 
             match promise with
             | Some make ->
@@ -290,7 +308,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
         fun ctx ->
             if not (isTrue (condition ctx)) then
                 raise (AssertFails(e.Span, e))
-    | Retire p when RetirePlan.usesIssuerSet p ->
+    | Retire p when IssuerSets.isUsedIn p ->
         fun _ -> noValue p.Span "a RETIRE tests each statement on its own, so its pattern cannot use its issuer set"
     // A promise about later triggers, not a change of the state that is counted.
     | Retire p when world.Retires.Contains p.Record ->

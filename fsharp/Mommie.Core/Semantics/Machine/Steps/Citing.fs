@@ -1,6 +1,7 @@
 /// CITING in the machine for a temporal property: what a PUBLISH promises to its verifiers besides its own statement.
 module internal Mommie.Core.Semantics.Citing
 
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.Plan
@@ -34,27 +35,6 @@ let private citable (ctx: Context) (record: string) : Value[] =
         for k in Option.toList (List.tryFindIndex ((=) record) ctx.Instance.Plan.Tracked) do
             yield! Array.filter isEvidence ctx.Held[k].Items
     |]
-
-/// Compiles a citation to a function that selects its matches among statements.
-let private select (compiler: Compiler) (scope: Scope) (citation: Citation) : Context -> Value[] -> Value[] =
-    let generators, p = CitePlan.flatten citation
-
-    let sources =
-        generators
-        |> List.map (fun g -> compiler.Expr scope g.Source, scope.Slot g.Binder.Name)
-
-    let matches = Selector.compile compiler scope false p
-
-    let rec each (sources: (Code * int) list) (ctx: Context) (statements: Value[]) : Value[] =
-        match sources with
-        | [] -> Array.filter (matches ctx) statements
-        | (source, slot) :: rest ->
-            (source ctx).Items
-            |> Array.collect (fun item ->
-                ctx.Frame[slot] <- item
-                each rest ctx statements)
-
-    each sources
 
 /// The statement as the receiver would hold it. A held statement does not say who else its verifiers are: the receiver is one only if
 /// it verifies every publication that the statement may stand for, and never of a lie.
@@ -124,8 +104,8 @@ let private ofType
 
     let selections =
         citations
-        |> List.filter (fun c -> (snd (CitePlan.flatten c)).Record = record)
-        |> List.map (select compiler scope)
+        |> List.filter (fun c -> (snd (Walk.flatten c)).Record = record)
+        |> List.map (Selector.ofCitation compiler scope)
 
     fun ctx carrier ->
         let statements = citable ctx record

@@ -137,6 +137,7 @@ type Firing(started: Started) =
     let compiler = started.Compiler
     let ctx = context started
     let limits = inputLimits started
+    do ctx.WasCited <- SentCitations.wasCited compiler ctx
 
     let inits =
         world.Plan.Nodes
@@ -162,12 +163,9 @@ type Firing(started: Started) =
             | None -> true)
 
     /// Nodes that run have let go of what they have retired; in a search its use is an error.
-    let mayUse (instance: Instance) (state: View) (t: Trigger) =
-        let isGone (u: Used) =
-            contains state[instance.Retired] (tuple [| ofString u.Record; u.Issuer; u.Value |])
-
+    let mayUse (instance: Instance) (t: Trigger) =
         instance.Retired < 0
-        || (match Seq.tryFind isGone ctx.Used with
+        || (match Seq.tryFind ctx.HasLost ctx.Used with
             | None -> true
             | Some _ when ctx.Running -> false
             | Some u ->
@@ -248,7 +246,7 @@ type Firing(started: Started) =
 
                 let enough =
                     valueOr false ctx (fun () -> isEnabled t)
-                    && mayUse instance state t
+                    && mayUse instance t
                     && fire (fun next ->
                         if fired >= 0 then
                             next[fired] <- add next[fired] key)
@@ -306,6 +304,7 @@ type Firing(started: Started) =
             let next = state.Copy()
             ctx.State <- next
             ctx.OwnHeld.Clear()
+            ctx.Chosen.Clear()
             ctx.Emitted.Clear()
             ctx.Answers.Clear()
             prepare next

@@ -39,14 +39,7 @@ let sites (node: Node) : Publish[] =
 /// The names that an UNTIL may read from around it, and the variables of its node that it reads.
 let reads (node: Node) (until: Pattern) : string list * int list =
     let expressions = Walk.patternExprs until
-    let own = patternBinders until |> List.map _.Name |> Set.ofList
-
-    let names =
-        expressions
-        |> List.map Walk.localNames
-        |> Set.unionMany
-        |> (fun all -> all - own)
-
+    let names = Walk.freeNames (fun visitor -> Walk.pattern visitor until)
     let read = Reads.variables (Reads.atNode node expressions)
 
     let variables =

@@ -1,6 +1,7 @@
 /// The pattern of a CITING or RETIRE as a test of one statement. As in running nodes, the size of a quorum is ignored.
 module internal Mommie.Core.Semantics.Selector
 
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.Context
@@ -63,3 +64,24 @@ let compile (compiler: Compiler) (scope: Scope) (liesPass: bool) (p: Pattern) : 
         let passes = tests |> List.forall (fun check -> check ctx held)
         ctx.Issuer <- outer
         passes
+
+/// Compiles a citation to a function that selects its matches among statements.
+let ofCitation (compiler: Compiler) (scope: Scope) (citation: Citation) : Context -> Value[] -> Value[] =
+    let generators, p = Walk.flatten citation
+
+    let sources =
+        generators
+        |> List.map (fun g -> compiler.Expr scope g.Source, scope.Slot g.Binder.Name)
+
+    let matches = compile compiler scope false p
+
+    let rec each (sources: (Code * int) list) (ctx: Context) (statements: Value[]) : Value[] =
+        match sources with
+        | [] -> Array.filter (matches ctx) statements
+        | (source, slot) :: rest ->
+            (source ctx).Items
+            |> Array.collect (fun item ->
+                ctx.Frame[slot] <- item
+                each rest ctx statements)
+
+    each sources

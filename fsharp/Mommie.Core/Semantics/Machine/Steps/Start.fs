@@ -422,6 +422,7 @@ let initialIn (ctx: Context) (started: Started) (placements: (Value * Value) lis
                         set i.History emptySeq
                         set i.Answered emptySet
                         set i.Retired emptySet
+                        set i.Sent emptySet
                         set i.Promises emptySet
                         i.Calls |> Array.iter (fun c -> set c (ofInt 0L))
                         i.Queues |> Array.iter (fun q -> set q emptySeq)

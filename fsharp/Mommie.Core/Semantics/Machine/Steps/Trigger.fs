@@ -53,21 +53,9 @@ type Reading =
     | Live
 
 // Whether an expression looks at the pool, or may.
-let private looks (e: Expr) =
-    Walk.exists
-        (fun e ->
-            match e.Node with
-            | Known _
-            | CallNodeFunction _ -> true
-            | SetComprehension(_, qs)
-            | MapComprehension(_, _, qs) ->
-                qs
-                |> List.exists (fun q ->
-                    match q with
-                    | FromKnown _ -> true
-                    | _ -> false)
-            | _ -> false)
-        e
+let private looks (e: Expr) : bool =
+    Walk.exists _.Node.IsCallNodeFunction e
+    || Reads.through [] [ e ] |> Set.exists _.IsKnown
 
 /// Whether matching can be undefined only in what is evaluated before any statement is read.
 let private failsOnlyEarly (model: Model) (p: Pattern) : bool =
@@ -150,14 +138,7 @@ let private demand (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: i
         rest
         @ List.collect Walk.patternExprs (transition.When @ Option.toList transition.Unless)
         @ (transition.Picks |> List.map _.Source)
-        @ (Walk.statements transition.Body |> Seq.collect Walk.statementExprs |> List.ofSeq)
-        @ (Walk.statements transition.Body
-           |> Seq.collect (fun s ->
-               match s.Node with
-               | Retire p -> Walk.patternExprs p
-               | PublishStatement p -> Option.toList p.Until @ Walk.citedPatterns p |> List.collect Walk.patternExprs
-               | _ -> [])
-           |> List.ofSeq)
+        @ Walk.visited (fun visitor -> List.iter (Walk.statement visitor) transition.Body)
         @ (transition.Delay |> Option.bind _.Times |> Option.toList)
         |> List.map Walk.localNames
         |> Set.unionMany
@@ -169,8 +150,9 @@ let private demand (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: i
             if not compiler.OneLieForAll then
                 Set.empty
             else
+                // Fairness is per instance, so each instance that is due needs a step of its own.
                 let remembered =
-                    if t.Memory = Refraction.Memory.Kept then
+                    if t.Memory = Refraction.Memory.Kept || compiler.World.Plan.Live.IsSome then
                         instanceBinders transition |> List.map _.Name |> Set.ofList
                     else
                         Set.empty

@@ -47,6 +47,8 @@ type Instance =
         Known: int[]
         /// the statements it has retired, as (record type, issuer, record); not part of the state that is counted
         Retired: int
+        /// the citations it has sent of types in `Recitable` (see `SentCitations`); not counted either
+        Sent: int
     }
 
 /// A state: its components by place; null where the principal is Byzantine.
@@ -134,31 +136,14 @@ type World =
         Counted: int
         /// the number of all components
         Size: int
-        /// the record types that a RETIRE binds: those of its patterns that no PUBLISH cites, for a citation may bring a statement back
+        /// the record types of the RETIRE check
         Retires: Set<string>
+        /// those of which a citation may bring back a statement that a trigger uses
+        Recitable: Set<string>
     }
 
 /// Whether the principal is Byzantine in the state.
 let isByzantine (s: State) (p: Value) = contains s[Place.byz] p
-
-/// The string literals of a program, each once.
-let private strings (program: Program) =
-    let expressions =
-        (program.Nodes |> List.collect Walk.nodeExprs)
-        @ (program.Functions |> List.map _.Body)
-        @ (program.Properties |> List.map _.Formula)
-        @ program.Assumptions
-
-    expressions
-    |> Seq.collect Walk.all
-    |> Seq.choose (fun e ->
-        match e.Node with
-        | StringLiteral s -> Some s
-        | _ -> None)
-    |> Seq.distinct
-    |> Seq.sort
-    |> Seq.map ofString
-    |> Array.ofSeq
 
 /// Takes the places of the citations that are state.
 let private placeCitations (take: unit -> int) (live: Liveness) : CitationPlaces list =
@@ -264,22 +249,32 @@ let make (plan: Plan) : World =
                         |> Array.ofList
                     Known = n.Tracked |> List.map (fun _ -> take ()) |> Array.ofList
                     Retired = -1
+                    Sent = -1
                 }
 
             instances.Add instance
             instanceOf[struct (n.Node.Role, p.Text)] <- instance
 
-    let retires =
+    let retires, recitable =
         if plan.Live.IsNone then
-            Walk.retired program.Nodes
+            RetireCheck.retired program.Nodes, RetireCheck.recitable program.Nodes
         else
-            Set.empty
+            Set.empty, Set.empty
 
     let counted = next
 
     if not retires.IsEmpty then
         for k in 0 .. instances.Count - 1 do
-            let i = { instances[k] with Retired = take () }
+            let cites =
+                RetireCheck.publishes instances[k].Plan.Node
+                |> List.exists (RetireCheck.citing recitable >> List.isEmpty >> not)
+
+            let i =
+                { instances[k] with
+                    Retired = take ()
+                    Sent = if cites then take () else -1
+                }
+
             instances[k] <- i
             instanceOf[struct (i.Plan.Node.Role, i.Principal.Text)] <- i
 
@@ -307,7 +302,7 @@ let make (plan: Plan) : World =
         Records = records
         Constants = Dictionary()
         Ints = [||]
-        Strings = strings program
+        Strings = plan.Strings |> List.map ofString |> Array.ofList
         Longest = 1
         Deepest = 1
         Limits = []
@@ -323,6 +318,7 @@ let make (plan: Plan) : World =
         Counted = counted
         Size = next
         Retires = retires
+        Recitable = recitable
     }
 
 /// Goes on unless somebody interrupted it, or it was to be tried so often only.

@@ -92,14 +92,16 @@ type internal Request =
         | Some b -> this.Scope.Slot b.Name
         | None -> -1
 
+/// The candidate as a statement that a trigger uses.
+let internal usedAs (record: string) (c: Candidate) : Used =
+    {
+        Record = record
+        Issuer = c.Issuer
+        Mine = c.Mine
+        Auditors = c.Auditors
+        Value = c.Value
+        Lie = c.Lie
+    }
+
 /// Adds the candidate to what the trigger used.
-let internal note (record: string) (ctx: Context) (c: Candidate) =
-    ctx.Used.Add
-        {
-            Record = record
-            Issuer = c.Issuer
-            Mine = c.Mine
-            Auditors = c.Auditors
-            Value = c.Value
-            Lie = c.Lie
-        }
+let internal note (record: string) (ctx: Context) (c: Candidate) = ctx.Used.Add(usedAs record c)

@@ -67,29 +67,32 @@ let private searched (request: Request) (conditions: Conditions) =
         conditions.PerCandidate
         |> Array.filter (fun e -> fieldsRead e.Expression <> 0L)
         |> Array.map (fun e ->
-            let isEqual: Code =
-                fun ctx -> ofBool (Value.Same(ctx.Frame[binderSlot].Items[e.Field], e.Value ctx))
+            let isEqual (ctx: Context) (_: Value) : bool =
+                Value.Same(ctx.Frame[binderSlot].Items[e.Field], e.Value ctx)
 
             isEqual, (1L <<< e.Field) ||| fieldsRead e.Expression)
         |> List.ofArray
 
     let wholes =
         conditions.WholePerCandidate
-        |> List.map (fun code ->
-            let isEqual: Code =
-                fun ctx -> ofBool (binderSlot >= 0 && Value.Same(ctx.Frame[binderSlot], code ctx))
+        |> List.filter (fun _ -> binderSlot >= 0)
+        |> List.map (fun code -> (fun (ctx: Context) (_: Value) -> Value.Same(ctx.Frame[binderSlot], code ctx)), -1L)
 
-            isEqual, -1L)
-
-    let issuer: (Code * int64) list =
+    let issuer: ((Context -> Value -> bool) * int64) list =
         match p.Issuer with
         | ThePrincipal e when conditions.DependsOnCandidate e ->
             let code = request.Compiler.Expr request.Scope e
-            [ (fun ctx -> ofBool (Value.Same(code ctx, ctx.Issuer))), fieldsRead e ]
-        | OneOf(_, e) when conditions.DependsOnCandidate e ->
+            [ (fun ctx liar -> Value.Same(code ctx, liar)), fieldsRead e ]
+        | OneOf(_, e)
+        | AllOf e when conditions.DependsOnCandidate e ->
             let code = request.Compiler.Expr request.Scope e
-            [ (fun ctx -> ofBool (contains (code ctx) ctx.Issuer)), fieldsRead e ]
-        | _ -> []
+            [ (fun ctx liar -> contains (code ctx) liar), fieldsRead e ]
+        | AnyIssuer
+        | ThePrincipal _
+        | OneOf _
+        | AllOf _
+        | AtLeast _
+        | ExactlyMany _ -> []
 
     Lying.compile
         request.Compiler
@@ -160,8 +163,6 @@ type Lies(request: Request, conditions: Conditions) =
             next: Candidate -> bool
         ) : bool =
         let state = ctx.State
-        let outer = ctx.Issuer
-        ctx.Issuer <- liar
 
         let own =
             Array.append
@@ -169,14 +170,21 @@ type Lies(request: Request, conditions: Conditions) =
                 (conditions.Same
                  |> Array.map (fun (struct (i, m)) -> struct (i, lookup (m ctx) liar)))
 
-        ctx.Issuer <- outer
-
         if own |> Array.exists (fun (struct (_, v)) -> isAbsent v) then
             false
         else
             let sought = withFields (Array.concat [ wanted.Fields; own; agreed ])
 
-            match wanted.Whole with
+            // Without a binder, an equality on the whole record depends on the issuer at most.
+            let whole =
+                if request.Pattern.Binder.IsNone && wanted.Whole.IsEmpty then
+                    conditions.WholePerCandidate
+                    |> List.truncate 1
+                    |> List.map (fun code -> code ctx)
+                else
+                    wanted.Whole
+
+            match whole with
             | v :: _ ->
                 sought.Fits v
                 && (ctx.Liar.Invents(state, record, v)

@@ -225,17 +225,18 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         ctx.Used.RemoveRange(before, ctx.Used.Count - before)
         stop
 
-    let isRetired (ctx: Context) (key: Value) (issuer: Value) : bool =
+    let isLost (ctx: Context) (c: Candidate) : bool =
         ctx.World.Retires.Contains p.Record
         && not (isAbsent ctx.Me)
-        && contains ctx.State[ctx.Instance.Retired] (tuple [| ofString p.Record; issuer; key |])
+        && ctx.HasLost(usedAs p.Record c)
 
     /// As many as are needed. Where others suffice, nobody is held to have used a retired statement.
-    let sufficient (ctx: Context) key (members: Candidate[]) (distinct: Value[]) needed =
-        distinct
-        |> Seq.sortBy (isRetired ctx key)
+    let sufficient (ctx: Context) (members: Candidate[]) (needed: int) : Candidate seq =
+        members
+        |> Seq.sortBy _.Issuer
+        |> Seq.sortBy (isLost ctx)
+        |> Seq.distinctBy _.Issuer
         |> Seq.truncate needed
-        |> Seq.map (fun i -> members |> Array.find (fun c -> Value.Same(c.Issuer, i)))
 
     let available =
         Statements(
@@ -246,9 +247,10 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         )
 
     /// Whether the trigger needs a retired statement now, but not once the others that are available have arrived. It then waits for those.
-    let awaitsOthers (ctx: Context) (asked: Asked) (key: Value) (distinct: Value[]) (needed: int) : bool =
-        let suffice (issuers: Value[]) : bool =
-            (issuers |> Array.filter (isRetired ctx key >> not)).Length >= needed
+    let awaitsOthers (ctx: Context) (asked: Asked) (key: Value) (members: Candidate[]) (needed: int) : bool =
+        let suffice (candidates: Candidate[]) : bool =
+            (candidates |> Array.filter (isLost ctx >> not) |> Array.distinctBy _.Issuer).Length
+            >= needed
 
         let sufficeLater () : bool =
             let groups = collect ctx asked available (byzantine ctx asked)
@@ -256,13 +258,12 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
             if binderSlot >= 0 then
                 ctx.Frame[binderSlot] <- key
 
-            groups.Keys.Contains key
-            && suffice (wantedOf ctx asked (groups.Members key) |> Array.map _.Issuer |> Array.distinct)
+            groups.Keys.Contains key && suffice (wantedOf ctx asked (groups.Members key))
 
         isUnreduced
         && not ctx.Running
         && request.IsTrigger
-        && not (suffice distinct)
+        && not (suffice members)
         && sufficeLater ()
 
     /// Every choice of issuers, and of one candidate for each.
@@ -358,8 +359,8 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
             if issuerSlot >= 0 || maps.Length > 0 || request.Use = Use.Keep then
                 choose ctx key members distinct needed next
             else
-                not (awaitsOthers ctx asked key distinct needed)
-                && goOn ctx (sufficient ctx key members distinct needed) next)
+                not (awaitsOthers ctx asked key members needed)
+                && goOn ctx (sufficient ctx members needed) next)
 
     fun ctx next ->
         match valueOr ValueNone ctx (fun () -> ValueSome(asked ctx)) with

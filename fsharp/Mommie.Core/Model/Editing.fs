@@ -1,8 +1,7 @@
 /// Changes to every part of a typed program.
-module Mommie.Testing.Random.Editing
+module Mommie.Core.Model.Editing
 
 open Mommie.Core.Text
-open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 
@@ -58,7 +57,8 @@ and expr (edit: Edit) (e: Expr) : Expr =
 let private pattern (edit: Edit) (p: Pattern) : Pattern =
     edit.Pattern(Rewrite.pattern (rules edit) p)
 
-let rec private citation (edit: Edit) (c: Citation) : Citation =
+/// Edits a citation.
+let rec citation (edit: Edit) (c: Citation) : Citation =
     match c with
     | CitePattern p -> CitePattern(pattern edit p)
     | CiteForall(generators, inner) ->
@@ -120,7 +120,8 @@ let node (edit: Edit) (n: Node) : Node =
         Transitions = List.collect (transition edit) n.Transitions
     }
 
-let private model (edit: Edit) (m: Model) : Model =
+/// Edits a MODEL.
+let model (edit: Edit) (m: Model) : Model =
     { m with
         Bounds = [ for role, e in m.Bounds -> role, expr edit e ]
         GlobalBounds = List.map (expr edit) m.GlobalBounds

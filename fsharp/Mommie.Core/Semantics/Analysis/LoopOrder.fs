@@ -1,0 +1,60 @@
+/// Whether the order in which a FOREACH visits a set can matter.
+module Mommie.Core.Semantics.LoopOrder
+
+open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
+open Mommie.Core.Model.Tree
+
+/// A loop whose iterations may interfere is run in every order if its set has at most this many members.
+let mostPermuted: int = 5
+
+/// Whether the iterations commute, judging by the text: none reads what another writes, and each writes only by adding
+/// to sets or at a key of its own. Calls of EXTERNs, and what CITING and RETIRE do, are left to the caller.
+let isIndependent (node: Node) (item: Binder) (body: Statement list) : bool =
+    let all = Walk.statements body |> List.ofSeq
+
+    let targets: (string * Expr option) list =
+        [
+            for s in all do
+                match s.Node with
+                | Assign(v, _) -> v, None
+                | AssignAt(v, key, _) -> v, Some key
+                | _ -> ()
+        ]
+        |> List.distinct
+
+    let isClean (exprs: Expr list) : bool =
+        let read = Reads.variables (Reads.atNode node exprs)
+        targets |> List.forall (fun (v, _) -> not (read.Contains v))
+
+    let isOwnKey (key: Expr) : bool =
+        match key.Node with
+        | Local name -> name = item.Name
+        | Tuple items -> items |> List.exists (fun i -> i.Node = Local item.Name)
+        | _ -> false
+
+    let commutes (s: Statement) : bool =
+        match s.Node with
+        | Assign(v,
+                 {
+                     Node = Binary(BinaryOp.Union, { Node = Variable w }, added)
+                 })
+        | Assign(v,
+                 {
+                     Node = Binary(BinaryOp.Union, added, { Node = Variable w })
+                 }) -> w = v && isClean [ added ]
+        | Assign _ -> false
+        | AssignAt(_, key, e) -> isOwnKey key && isClean [ key; e ]
+        | LocalValue _
+        | LocalExtern _
+        | CallExtern _
+        | If _
+        | ForEach _
+        | PublishStatement _
+        | Emit _
+        | Assert _
+        | Retire _ -> isClean (Walk.statementExprs s)
+
+    // Two different keys for one map may meet in different iterations.
+    (List.distinctBy fst targets).Length = targets.Length
+    && List.forall commutes all
