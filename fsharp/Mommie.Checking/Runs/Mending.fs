@@ -1,28 +1,61 @@
-/// What to write where an expression has no value.
-module internal Mommie.Checking.Runs.Mending
+/// The diagnostic of a violation, and the fix for each kind of evaluation error.
+module Mommie.Checking.Runs.Mending
 
+open System.Globalization
 open Mommie.Core.Text
+open Mommie.Core.Model
+open Mommie.Core.Semantics
 
-// By what the message begins with, or has in it.
-let private mends =
-    [
-        "a quorum of ", "Ask for one issuer or more; where the number is computed, for `MAX({ 1, n })`."
-        "VALUE(NIL)", "Ask `x != NIL` first: before `&&`, in IF, or in WHERE."
-        "the map has no key ", "Ask `key IN DOMAIN(map)` first: before `&&`, in IF, or in WHERE."
-        "the map is given two values ", "Let the keys differ, or take one value for each by CHOOSE."
-        "the sequence of length ", "Ask first whether the index is below `LEN(sequence)`."
-        "CHOOSE: ",
-        "Let the condition be true of exactly one member, or ask with EXISTS first whether it is true of any."
-        "MIN of the empty set", "Ask `set != {}` first, or put a member into it that is always there."
-        "MAX of the empty set", "Ask `set != {}` first, or put a member into it that is always there."
-        "outside the universe of its arguments",
+let private fixOf (kind: ErrorKind) : string =
+    let guard (condition: string) : string =
+        $"Guard it with `{condition}`: before `&&`, in IF, or in WHERE."
+
+    match kind with
+    | ErrorKind.Overflow -> "Integers have 64 bits. Guard it with a bound on the operands."
+    | ErrorKind.DivisionByZero -> guard "divisor != 0"
+    | ErrorKind.RangeTooLarge -> "To test membership, compare with both ends instead of building the range."
+    | ErrorKind.MissingKey -> "Guard it with `key IN DOMAIN(map)`, or use `GET(map, key, default)`."
+    | ErrorKind.DuplicateKey -> "Make the keys distinct, or pick one value for each key."
+    | ErrorKind.IndexOutOfRange -> guard "0 <= index && index < LEN(sequence)"
+    | ErrorKind.ValueOfNil -> guard "x != NIL"
+    | ErrorKind.EmptyExtremum -> "Guard it with `set != {}`, or add a default member, as in `set UNION { 0 }`."
+    | ErrorKind.ChooseNotUnique ->
+        "Make the condition true of exactly one member, and guard it with EXISTS if there may be none."
+    | ErrorKind.EmptyQuorum -> "Require one issuer or more; if the number is computed, use `MAX({ 1, n })`."
+    | ErrorKind.NoSuchVariable -> "Read it only at honest nodes that have it: `FORALL p IN HONEST(S) : ...`."
+    | ErrorKind.OutsideUniverse
+    | ErrorKind.EmptyUniverse ->
         "In the MODEL, define the EXTERN (`f(x) = e;`), or widen the universe: `INT a .. b;`, `SEQ AT MOST n;`, `DEPTH n;`, or values for a TYPE (`T = {x, y};`)."
-        "division by zero", "Ask first whether the divisor is 0."
-        " is Byzantine: it has no variable ", "Say it of honest principals alone: `FORALL p IN HONEST(S) : ...`."
-    ]
+    | ErrorKind.UnrecordedResult -> "Add the result to the `answers` of a step of the trace."
+    | ErrorKind.OrderDependence -> "Make the iterations commute, or iterate over a sequence, such as `ORDER(R)`."
+    | ErrorKind.RetiredStatement ->
+        "Narrow the RETIRE pattern, or guard the trigger with a condition that excludes what is retired."
+    | ErrorKind.InvalidModel -> "Correct this item of the MODEL."
+    | ErrorKind.Misplaced -> "Rewrite the expression without this construct."
 
-/// Adds what is known to help against an expression without value.
-let mend (message: string) (d: Diagnostic) : Diagnostic =
-    match mends |> List.tryFind (fun (part, _) -> message.Contains part) with
-    | Some(_, text) -> Diagnostic.withMend text d
-    | None -> d
+/// Adds the fix for an evaluation error.
+let withFix (kind: ErrorKind) (d: Diagnostic) : Diagnostic = Diagnostic.withMend (fixOf kind) d
+
+/// The diagnostic that every format shows for a violation. `cause` is known of an evaluation error, unless the run comes from a trace file.
+let diagnostic (model: string) (v: Trace.Violated) (run: Trace.Trace) (cause: ErrorKind option) : Diagnostic =
+    let violated = $"{v.Property} is violated"
+
+    let code, headline =
+        match v.Kind with
+        | "evaluation" -> "MOM4009", $"evaluation error in {v.Property},"
+        | "assertion" -> "MOM4010", violated
+        | "property" -> "MOM4014", violated
+        | _ -> "MOM4008", violated
+
+    let steps =
+        match run.Steps.Length with
+        | 1 -> "1 step"
+        | count -> count.ToString("N0", CultureInfo.InvariantCulture) + " steps"
+
+    let values =
+        match v.Values |> List.map (fun x -> $"{x.Name} = {TraceValue.show x.Value}") with
+        | [] -> ""
+        | shown -> " with " + String.concat ", " shown
+
+    Diagnostic.error code v.Span $"{headline} in MODEL {model} after {steps}: {v.Message}{values}"
+    |> Option.foldBack withFix cause

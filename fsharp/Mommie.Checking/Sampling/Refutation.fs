@@ -37,18 +37,30 @@ type Refuted =
         Result: ModelResult
     }
 
-/// Parts of the messages of errors that a proof assumes away, or that only a finite MODEL has.
-let private artefacts: string list =
-    [
-        "outside the universe of its arguments"
-        "has no values in this MODEL"
-        "outside 64 bits"
-        "more than a million members"
-    ]
+/// Whether a proof assumes the error away, or only a finite MODEL has it.
+let private isAssumedAway (kind: ErrorKind) : bool =
+    match kind with
+    | ErrorKind.Overflow
+    | ErrorKind.RangeTooLarge
+    | ErrorKind.OutsideUniverse
+    | ErrorKind.EmptyUniverse -> true
+    | ErrorKind.DivisionByZero
+    | ErrorKind.MissingKey
+    | ErrorKind.DuplicateKey
+    | ErrorKind.IndexOutOfRange
+    | ErrorKind.ValueOfNil
+    | ErrorKind.EmptyExtremum
+    | ErrorKind.ChooseNotUnique
+    | ErrorKind.EmptyQuorum
+    | ErrorKind.NoSuchVariable
+    | ErrorKind.UnrecordedResult
+    | ErrorKind.OrderDependence
+    | ErrorKind.RetiredStatement
+    | ErrorKind.InvalidModel
+    | ErrorKind.Misplaced -> false
 
-let private isArtefact (model: Model) (span: Span) (message: string) : bool =
-    artefacts
-    |> List.exists (fun part -> message.Contains(part, StringComparison.Ordinal))
+let private isArtefact (model: Model) (span: Span) (cause: ErrorKind option) : bool =
+    Option.exists isAssumedAway cause
     || (model.Externs |> List.map _.Body)
        @ List.map snd model.Bounds
        @ model.GlobalBounds
@@ -58,7 +70,7 @@ let private isArtefact (model: Model) (span: Span) (message: string) : bool =
 let refutes (model: Model) (result: ModelResult) : Goal option =
     match result.Violation with
     | Some v when v.Kind = ViolationKind.Temporal -> None
-    | Some v when v.Kind = ViolationKind.Evaluation && isArtefact model v.Span v.Message -> None
+    | Some v when v.Kind = ViolationKind.Evaluation && isArtefact model v.Span v.Cause -> None
     | Some v when v.Trace.Steps |> List.exists _.Fails -> Some Goal.NoErrors
     | Some v -> Some(Goal.Invariant v.Property)
     | None -> None
@@ -163,7 +175,7 @@ type private Refuter(program: Program, goals: Goal list) =
             openInvariants () |> List.map (fun p -> p, condition started ctx p.Formula)
 
         let isReal (failure: Firing.Failure) =
-            not (isArtefact world.Model failure.Span failure.Message)
+            not (isArtefact world.Model failure.Span failure.Cause)
 
         let violates (truth: View.View -> Truth) (run: Run) () =
             try

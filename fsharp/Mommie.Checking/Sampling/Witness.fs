@@ -2,6 +2,7 @@
 module internal Mommie.Checking.Witness
 
 open System
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
@@ -154,7 +155,7 @@ let private result (started: Started) ((first, steps): Path, ending: Ending) : R
                 | Truth.True
                 | Truth.False -> None
 
-            Explore.Fault.Invariant(0, last, undefined), [], noSuccessor property.Span ""
+            Explore.Fault.Invariant(0, last, undefined), [], noSuccessor ErrorKind.Misplaced property.Span ""
 
     let chosen, variables = TraceBuilder.start started.World first
 

@@ -221,6 +221,47 @@ let receive (r: Report) (m: Message) =
     | _ when m.Severity = 1 || m.Severity = 2 -> r.Errors.Add(m.Text.Trim())
     | _ -> ()
 
+/// Where a message goes on with positions in the module, Java frames, or a nested message.
+let private stackTrace =
+    Regex(
+        @"TLC was unable to fingerprint|Fingerprint Stack Trace|The error occurred when TLC was evaluating|@!@!@|^\s*at [\w.$/<>]+\(|^\d+\. Line \d+, column",
+        RegexOptions.Multiline
+    )
+
+/// What TLC puts before the reason when it passes on an exception.
+let private preamble =
+    Regex(@"TLC threw an unexpected exception\..*?The exception was an? [\w.$]+\s*:", RegexOptions.Singleline)
+
+let private longestComplaint: int = 500
+
+/// What TLC complained of, in its words: on one line, without stack traces.
+let complaint (report: Report) : string =
+    let reason (text: string) : string =
+        let line =
+            stackTrace.Split(preamble.Replace(text, ""))[0]
+            |> Mommie.Core.Text.OneLine.oneLine
+
+        Regex.Replace(line, @"\s+", " ").Trim()
+
+    let reasons (texts: string seq) : string list =
+        texts
+        |> Seq.map reason
+        |> Seq.filter ((<>) "")
+        |> Seq.distinct
+        |> Seq.truncate 5
+        |> List.ofSeq
+
+    let said =
+        match reasons report.Errors, reasons report.Loose with
+        | [], [] -> "TLC gave no reason"
+        | [], texts
+        | texts, _ -> String.concat " " texts
+
+    if said.Length > longestComplaint then
+        said.Substring(0, longestComplaint) + "..."
+    else
+        said
+
 let private opening = Regex(@"^@!@!@STARTMSG (\d+)(?::(\d+))? @!@!@$")
 
 /// Cuts TLC's lines into messages: call it with every line; it calls `message` when one is complete, `loose` with lines outside.

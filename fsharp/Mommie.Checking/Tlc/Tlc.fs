@@ -82,6 +82,7 @@ let private evaluation (started: Started) (found: Runs.Found) failure =
                 |> Option.defaultValue ""
             Span = failure.Span
             Message = failure.Message
+            Cause = failure.Cause
             Values =
                 match step with
                 | Some s -> s.Bindings
@@ -102,6 +103,7 @@ let private falseInvariant (started: Started) (found: Runs.Found) (p: Property) 
         Conjunct = text
         Span = part.Span
         Message = $"{p.Name} is false: {text}"
+        Cause = None
         Values = values
         Trace = found.Trace
     }
@@ -154,15 +156,8 @@ let private atFirst (started: Started) (plan: Plan) =
 
 let private noVerdict (model: Model) message =
     Diagnostic.error "MOM5203" model.Span $"MODEL {model.Name}: {message}"
-
-/// What TLC complained of, in its words.
-let private errors (report: Report) =
-    if report.Errors.Count > 0 then
-        String.concat " " report.Errors
-    elif report.Loose.Count > 0 then
-        String.concat " " (Seq.truncate 5 report.Loose)
-    else
-        "TLC said nothing"
+    |> Diagnostic.withMend
+        "Check the MODEL with `mommie verify`. To see all that TLC says, run it on the output of `mommie emit-tla`."
 
 let private result (emitted: Emit.ModelEmission) (report: Report) verdict properties violation diagnostics =
     let plan = emitted.Plan
@@ -218,7 +213,7 @@ let private concludeTemporal (emitted: Emit.ModelEmission) (live: Liveness) (rep
                 Runs.states started emitted (List.ofSeq report.Trace)
                 |> Result.map (Liveness.Temporal.confirm Result.defaults started)
         with
-        | World.NoValue(_, message)
+        | World.NoValue(_, message, _)
         | World.TooLarge message -> Error message
 
     let verdict, violation, diagnostics =
@@ -258,7 +253,7 @@ let private concludeTemporal (emitted: Emit.ModelEmission) (live: Liveness) (rep
                 undecided (property.Name + ": BOUND cut, and what happens outside is not known")
             else
                 Verdict.Holds, None, []
-        | Some _ -> Verdict.Undecided "TLC ended without a verdict", None, [ noVerdict model (errors report) ]
+        | Some _ -> Verdict.Undecided "TLC ended without a verdict", None, [ noVerdict model (complaint report) ]
 
     { result emitted report verdict [ property.Name ] violation diagnostics with
         Bounds =
@@ -274,7 +269,7 @@ let private concludeInvariants (emitted: Emit.ModelEmission) (report: Report) (e
     let plan = emitted.Plan
     let model = plan.Model
     let noVerdict = noVerdict model
-    let errors () = errors report
+    let errors () = complaint report
 
     let started =
         try
@@ -282,7 +277,8 @@ let private concludeInvariants (emitted: Emit.ModelEmission) (report: Report) (e
             | Ok s -> Ok s
             | Error problems -> Error problems
         with
-        | World.NoValue(span, message) -> Error [ Diagnostic.error "MOM4003" span message ]
+        | World.NoValue(span, message, kind) ->
+            Error [ Diagnostic.error "MOM4003" span message |> Mending.withFix kind ]
         | World.TooLarge message -> Error [ noVerdict message ]
 
     let invariantOf (name: string) =
@@ -298,7 +294,7 @@ let private concludeInvariants (emitted: Emit.ModelEmission) (report: Report) (e
             try
                 Runs.find s emitted (List.ofSeq report.Trace) |> Result.map (fun f -> s, f)
             with
-            | World.NoValue(_, message)
+            | World.NoValue(_, message, _)
             | World.TooLarge message -> Error message
 
     // TLC's word stands; only the run could not be told.
@@ -311,6 +307,7 @@ let private concludeInvariants (emitted: Emit.ModelEmission) (report: Report) (e
                 Conjunct = ""
                 Span = p |> Option.map _.Span |> Option.defaultValue model.Span
                 Message = $"{name} is false"
+                Cause = None
                 Values = []
                 Trace = Trace.empty
             },

@@ -56,3 +56,8 @@ let row (builtin: Builtin) : Row =
         Failures = failures
         Cost = cost
     }
+
+/// The names of all built-in functions.
+let names: string list =
+    List.map Spelling.builtinName Spelling.reservedBuiltins
+    @ List.ofSeq Spelling.contextualBuiltins.Keys

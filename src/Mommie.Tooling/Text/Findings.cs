@@ -20,7 +20,7 @@ internal static class Findings
         foreach (var model in report.Models)
         {
             if (model.Violated is not null)
-                all.Add(Of(model.Name, model.Violated));
+                all.Add(Of(model.Violated));
             if (model.Verdict == ModelVerdict.Undecided)
                 all.Add(Plain(Undecided(model)));
             all.AddRange(NeverFired(model).Select(Plain));
@@ -42,25 +42,19 @@ internal static class Findings
 
     /// <summary>What the run of a trace file violates.</summary>
     internal static IReadOnlyList<Finding> Of(TraceReport trace) =>
-        trace.Violation.Property.Length == 0 ? [] : [Of(trace.Model, trace.Violation)];
+        trace.Violation.Property.Length == 0 ? [] : [Of(trace.Violation)];
 
     /// <summary>A diagnostic without steps.</summary>
     internal static Finding Plain(Diagnostic diagnostic) => new(diagnostic, []);
 
     /// <summary>A violated invariant or property, on its conjunct.</summary>
-    internal static Finding Of(string model, Violation v)
-    {
-        var values =
-            v.Values.Count == 0 ? "" : " with " + string.Join(", ", v.Values.Select(x => $"{x.Name} = {x.Value}"));
-        var message =
-            $"{v.Property} is violated in MODEL {model} after {Words.Count(v.TraceLength, "step")}: {v.Message}{values}";
-        return new(
-            Diagnostic.Create(v.Code, Severity.Error, v.Span, message, null),
+    internal static Finding Of(Violation v) =>
+        new(
+            v.Diagnostic,
             v.Trace.Where(step => step.Number > 0)
                 .Select(step => new FlowStep(step.Span, $"{step.Number}. {Words.Title(step)}"))
                 .ToList()
         );
-    }
 
     /// <summary>A MODEL without a verdict.</summary>
     internal static Diagnostic Undecided(ModelReport model) =>
@@ -79,8 +73,8 @@ internal static class Findings
     {
         if (model.Verdict != ModelVerdict.Undecided || model.Simulation is not null || model.DistinctStates < 1000)
             return null;
-        var smaller = model.Limits.Any(l => l.Text.StartsWith("liars", StringComparison.Ordinal))
-            ? "restrict what liars say (LIES X x {{ ... }}), use a smaller INT or fewer members"
+        var smaller = model.HasByzantine
+            ? "restrict what Byzantine nodes say (LIES X x {{ ... }}), use a smaller INT or fewer members"
             : "use a smaller INT, fewer calls or fewer members";
         return model.Suggestions.Count > 0
             ? "--simulate 10000 looks for violations by random walks."

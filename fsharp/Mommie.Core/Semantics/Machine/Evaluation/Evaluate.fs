@@ -92,7 +92,7 @@ type Compiler(world: World) =
     member private _.ConstantValue(name: string, span) =
         match world.Constants.TryGetValue name with
         | true, v -> v
-        | _ -> noValue span (sprintf "the MODEL binds no value to %s" name)
+        | _ -> noValue ErrorKind.InvalidModel span (sprintf "the MODEL binds no value to %s" name)
 
     member private this.Function(key: string, parameters: Binder list, body: Expr, node: NodePlan option) =
         match functions.TryGetValue key with
@@ -295,17 +295,22 @@ type Compiler(world: World) =
 
                         if this.Functions.IsNone then
                             noValue
+                                ErrorKind.OutsideUniverse
                                 span
                                 $"{e.Name} is applied to ({given}), which is outside the universe of its arguments"
                         else
                             noValue
+                                ErrorKind.UnrecordedResult
                                 span
                                 $"the trace does not tell what {e.Name}({given}) is: write it into 'answers' of a step"
                     else
                         let universe = universe ()
 
                         if universe.Length = 0 then
-                            noValue span (sprintf "the result type of %s has no values in this MODEL" e.Name)
+                            noValue
+                                ErrorKind.EmptyUniverse
+                                span
+                                (sprintf "the result type of %s has no values in this MODEL" e.Name)
 
                         let v = universe[ctx.Choose universe.Length]
                         ctx.State.Answered(key, v)
@@ -390,7 +395,7 @@ type Compiler(world: World) =
         | PrincipalAtom name ->
             match world.ByName.TryGetValue name with
             | true, v -> constant v
-            | _ -> fun _ -> noValue span (sprintf "no principal %s in this MODEL" name)
+            | _ -> fun _ -> noValue ErrorKind.InvalidModel span (sprintf "no principal %s in this MODEL" name)
         | OpaqueAtom(t, name) ->
             match
                 Map.tryFind t world.Carriers
@@ -422,7 +427,7 @@ type Compiler(world: World) =
             | Some n ->
                 let i = n.Node.Variables |> List.findIndex (fun v -> v.Name = name)
                 fun ctx -> ctx.State[ctx.Base + i]
-            | None -> fun _ -> noValue span (sprintf "%s has no value here" name)
+            | None -> fun _ -> noValue ErrorKind.Misplaced span (sprintf "%s has no value here" name)
         | NodeVariable(p, role, variable) ->
             let p = compile p
             let table = byNumber[role]
@@ -436,11 +441,14 @@ type Compiler(world: World) =
                 let instance = table[int p.Number]
 
                 if obj.ReferenceEquals(instance, null) then
-                    noValue span (sprintf "%s runs no NODE with a variable %s" p.Text variable)
+                    noValue ErrorKind.NoSuchVariable span (sprintf "%s runs no NODE with a variable %s" p.Text variable)
                 else
                     match ctx.State[instance.Base + i] with
                     | v when isAbsent v ->
-                        noValue span (sprintf "%s is Byzantine: it has no variable %s" p.Text variable)
+                        noValue
+                            ErrorKind.NoSuchVariable
+                            span
+                            (sprintf "%s is Byzantine: it has no variable %s" p.Text variable)
                     | v -> v
         | CallFunction(name, args) ->
             let f = program.Functions |> List.find (fun f -> f.Name = name)
@@ -471,7 +479,7 @@ type Compiler(world: World) =
                 let v = (a ctx).Number
 
                 if v = Int64.MinValue then
-                    noValue span "the number is outside 64 bits"
+                    noValue ErrorKind.Overflow span "the number is outside 64 bits"
                 else
                     ofInt -v
         | Binary(op, a, b) -> Operators.binary span op (compile a) (compile b)
@@ -502,9 +510,12 @@ type Compiler(world: World) =
                 if count = 1 then
                     found
                 elif count = 0 then
-                    noValue span "CHOOSE: no member satisfies the condition"
+                    noValue ErrorKind.ChooseNotUnique span "CHOOSE: no member satisfies the condition"
                 else
-                    noValue span (sprintf "CHOOSE: %d members satisfy the condition; there must be one" count)
+                    noValue
+                        ErrorKind.ChooseNotUnique
+                        span
+                        (sprintf "CHOOSE: %d members satisfy the condition; there must be one" count)
         | Let(b, v, body) ->
             let v = compile v
             let slot = scope.Slot b.Name
@@ -520,7 +531,7 @@ type Compiler(world: World) =
             fun ctx -> if isTrue (c ctx) then a ctx else b ctx
         | Always _
         | Eventually _
-        | LeadsTo _ -> fun _ -> noValue span "a temporal formula has no value in one state"
+        | LeadsTo _ -> fun _ -> noValue ErrorKind.Misplaced span "a temporal formula has no value in one state"
         | Field(a, _, index) ->
             let a = compile a
             fun ctx -> (a ctx).Items[index]
@@ -536,7 +547,8 @@ type Compiler(world: World) =
                 let k = k ctx
 
                 match lookup m k with
-                | v when isAbsent v -> noValue span (sprintf "the map has no key %s" (Show.value program k))
+                | v when isAbsent v ->
+                    noValue ErrorKind.MissingKey span (sprintf "the map has no key %s" (Show.value program k))
                 | v -> v
         | SeqAt(s, i) ->
             let s = compile s
@@ -549,7 +561,10 @@ type Compiler(world: World) =
                 if i >= 0L && i < int64 s.Items.Length then
                     s.Items[int i]
                 else
-                    noValue span (sprintf "the sequence of length %d has no index %d" s.Items.Length i)
+                    noValue
+                        ErrorKind.IndexOutOfRange
+                        span
+                        (sprintf "the sequence of length %d has no index %d" s.Items.Length i)
         | With(r, changes) ->
             let r = compile r
             let changes = changes |> List.map (fun (_, i, v) -> i, compile v)

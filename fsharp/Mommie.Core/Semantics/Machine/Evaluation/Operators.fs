@@ -4,6 +4,7 @@ module Mommie.Core.Semantics.Operators
 open System
 open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Value
@@ -18,7 +19,7 @@ let makeMap (span: Span, kvs: (Value * Value) seq) =
         let clash = kvs |> Seq.exists (fun (k, v) -> not (Value.Same(lookup m k, v)))
 
         if clash then
-            noValue span "the map is given two values for one key"
+            noValue ErrorKind.DuplicateKey span "the map is given two values for one key"
 
     m
 
@@ -53,7 +54,7 @@ let builtin (span: Span) (b: Builtin) (args: Code[]) : Code =
             let v = a ctx
 
             if v.Items.Length = 0 then
-                noValue span ((if b = Builtin.Min then "MIN" else "MAX") + " of the empty set")
+                noValue ErrorKind.EmptyExtremum span ((if b = Builtin.Min then "MIN" else "MAX") + " of the empty set")
             else
                 let numbers = v.Items |> Array.map _.Number
 
@@ -86,7 +87,7 @@ let builtin (span: Span) (b: Builtin) (args: Code[]) : Code =
             let v = a ctx
 
             if v.Kind = Kind.Nil then
-                noValue span "VALUE(NIL)"
+                noValue ErrorKind.ValueOfNil span "VALUE(NIL)"
             else
                 v.Items[0]
     | Builtin.Order -> fun ctx -> ofSeq (a ctx).Items
@@ -107,7 +108,7 @@ let builtin (span: Span) (b: Builtin) (args: Code[]) : Code =
 /// An operator of compiled operands.
 let binary (span: Span) (op: BinaryOp) (a: Code) (b: Code) : Code =
     let outside () =
-        noValue span "the number is outside 64 bits"
+        noValue ErrorKind.Overflow span "the number is outside 64 bits"
 
     let arithmetic (f: int64 -> int64 -> int64) : Code =
         fun ctx ->
@@ -155,7 +156,7 @@ let binary (span: Span) (op: BinaryOp) (a: Code) (b: Code) : Code =
         // Euclidean: the remainder is never negative.
         arithmetic (fun x y ->
             if y = 0L then
-                noValue span "division by zero"
+                noValue ErrorKind.DivisionByZero span "division by zero"
             elif y = -1L then
                 if op = BinaryOp.Modulo then 0L else Checked.(~-) x
             else
@@ -180,7 +181,7 @@ let binary (span: Span) (op: BinaryOp) (a: Code) (b: Code) : Code =
             if high < low then
                 emptySet
             elif high - low > 1_000_000L || high - low < 0L then
-                noValue span "the range has more than a million members"
+                noValue ErrorKind.RangeTooLarge span "the range has more than a million members"
             else
                 sortedSet (Array.init (int (high - low + 1L)) (fun i -> ofInt (low + int64 i)))
-    | BinaryOp.LeadsTo -> fun _ -> noValue span "a temporal formula has no value in one state"
+    | BinaryOp.LeadsTo -> fun _ -> noValue ErrorKind.Misplaced span "a temporal formula has no value in one state"

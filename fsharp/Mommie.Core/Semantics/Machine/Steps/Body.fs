@@ -4,6 +4,7 @@ module Mommie.Core.Semantics.Body
 open System.Collections.Generic
 open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.Plan
@@ -225,6 +226,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
 
                         if not (ctx.State.Same result) then
                             noValue
+                                ErrorKind.OrderDependence
                                 s.Span
                                 (sprintf
                                     "the order of FOREACH matters: %s and %s lead to different states"
@@ -309,7 +311,11 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
             if not (isTrue (condition ctx)) then
                 raise (AssertFails(e.Span, e))
     | Retire p when IssuerSets.isUsedIn p ->
-        fun _ -> noValue p.Span "a RETIRE tests each statement on its own, so its pattern cannot use its issuer set"
+        fun _ ->
+            noValue
+                ErrorKind.Misplaced
+                p.Span
+                "a RETIRE tests each statement on its own, so its pattern cannot use its issuer set"
     // A promise about later triggers, not a change of the state that is counted.
     | Retire p when world.Retires.Contains p.Record ->
         let p = singly p

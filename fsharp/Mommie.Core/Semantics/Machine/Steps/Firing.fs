@@ -5,6 +5,7 @@ module Mommie.Core.Semantics.Firing
 open System.Collections.Generic
 open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.Plan
@@ -22,6 +23,8 @@ type Failure =
         Message: string
         /// the ASSERT's condition, when one failed
         Assertion: Expr option
+        /// the kind of evaluation error; None for an ASSERT
+        Cause: ErrorKind option
     }
 
 /// What kind of step was taken, where, and by which transition (its index in the NODE; -1 for other steps).
@@ -72,7 +75,8 @@ let inputLimits (started: Started) : int64[][] =
             |> List.filter (fun (name, only, _, _) -> name = input && contains only i.Principal)
         with
         | (_, _, n, _) :: [] -> n
-        | _ :: (_, _, _, span) :: _ -> noValue span $"INPUT {input} stands twice for {i.Principal.Text}"
+        | _ :: (_, _, _, span) :: _ ->
+            noValue ErrorKind.InvalidModel span $"INPUT {input} stands twice for {i.Principal.Text}"
         | [] ->
             match table.TryGetValue(struct (i.Plan.Node.Role, input)) with
             | true, n -> n
@@ -123,11 +127,12 @@ let heldAs (u: Used) =
     Pool.held u.Issuer u.Mine u.Auditors u.Value
 
 /// Why there is no successor, where an expression has no value.
-let noSuccessor span message =
+let noSuccessor (kind: ErrorKind) (span: Span) (message: string) : Failure =
     {
         Span = span
         Message = message
         Assertion = None
+        Cause = Some kind
     }
 
 /// Fires transitions and INITs in a context of its own, for one thread.
@@ -170,6 +175,7 @@ type Firing(started: Started) =
             | Some _ when ctx.Running -> false
             | Some u ->
                 noValue
+                    ErrorKind.RetiredStatement
                     t.Plan.Transition.Span
                     (sprintf
                         "the trigger of %s uses a statement that %s has retired: %s of %s"
@@ -317,13 +323,14 @@ type Firing(started: Started) =
                     body ctx
                     None
                 with
-                | NoValue(span, message) -> Some(noSuccessor span message)
+                | NoValue(span, message, kind) -> Some(noSuccessor kind span message)
                 | Body.AssertFails(span, condition) ->
                     Some
                         {
                             Span = span
                             Message = "ASSERT " + Show.expr world.Program condition + " fails"
                             Assertion = Some condition
+                            Cause = None
                         }
 
             // A FOREACH may have replaced the copy by an equal one.

@@ -271,8 +271,8 @@ type LiveMachine(started: Started) =
         try
             if firing.Begin(instance, view, t) then
                 firing.Called(index, instance, view, t, fire)
-        with NoValue(span, message) ->
-            visit.Invoke(move ValueNone false, [||], Some(noSuccessor span message))
+        with NoValue(span, message, kind) ->
+            visit.Invoke(move ValueNone false, [||], Some(noSuccessor kind span message))
 
     /// The instances of a periodic transition that can fire without changing the state. They are not owed: a fair run could never get rid of them.
     let idle (index: int) (instance: Instance) (state: State) (t: Trigger) : Duty list =

@@ -80,7 +80,7 @@ let private evaluateConstants (world: World) compiler liar =
                 try
                     world.Constants[name] <- closed compiler liar (blank world) e
                     None
-                with NoValue(span, message) ->
+                with NoValue(span, message, _) ->
                     Some((name, e), (span, message)))
 
         if failed.Length < waiting.Length && not failed.IsEmpty then
@@ -294,7 +294,7 @@ let startObserved (observe: Expr -> (Value -> unit) option) (plan: Plan) : Resul
                     let n = (closed compiler liar (blank world) e).Number
 
                     if n < 0L || n > 1000L then
-                        noValue e.Span $"{what} is {n}: it is a number from 0 to 1000"
+                        noValue ErrorKind.InvalidModel e.Span $"{what} is {n}: it is a number from 0 to 1000"
 
                     int n)
 
@@ -306,7 +306,7 @@ let startObserved (observe: Expr -> (Value -> unit) option) (plan: Plan) : Resul
             match negativeBounds started with
             | [] -> Ok started
             | errors -> Error errors
-        with NoValue(span, message) ->
+        with NoValue(span, message, _) ->
             Error [ Diagnostic.error "MOM4003" span message ]
 
 /// Makes the world of a plan: constants, integers, LIES. Errors say what has no value.
@@ -331,7 +331,7 @@ let assumptions (started: Started) : Diagnostic list =
                     |> Diagnostic.withRelated world.Model.Span "the MODEL"
                     |> Diagnostic.withMend "Change the MODEL's constants or members."
                 )
-        with NoValue(span, message) ->
+        with NoValue(span, message, _) ->
             Some(
                 Diagnostic.error
                     "MOM4003"

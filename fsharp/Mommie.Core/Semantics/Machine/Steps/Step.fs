@@ -149,8 +149,8 @@ type Machine(started: Started) =
                     t,
                     fun takeCall -> everyIntake instance state t.Intake (fun () -> fire takeCall)
                 )
-        with NoValue(span, message) ->
-            tell null (Some(noSuccessor span message))
+        with NoValue(span, message, kind) ->
+            tell null (Some(noSuccessor kind span message))
 
     let plain kind index =
         {

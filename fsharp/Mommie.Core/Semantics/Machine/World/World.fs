@@ -11,7 +11,7 @@ open Mommie.Core.Semantics.Plan
 
 /// An expression that has no value: where, and why. Thrown inside the semantics only; every public operation of the
 /// semantics hands it out as a value.
-exception NoValue of span: Span * message: string
+exception NoValue of span: Span * message: string * kind: ErrorKind
 
 /// A universe that is too large to list: which, and how large. Handed out as a value, like `NoValue`.
 exception TooLarge of message: string
@@ -20,7 +20,7 @@ exception TooLarge of message: string
 exception Interrupted
 
 /// Ends the evaluation of an expression that has no value.
-let noValue span message : 'a = raise (NoValue(span, message))
+let noValue (kind: ErrorKind) (span: Span) (message: string) : 'a = raise (NoValue(span, message, kind))
 
 /// One node: a principal that runs a NODE, with the places of its components in the state array.
 /// A component that is absent has place -1.

@@ -4,6 +4,7 @@ module internal Mommie.Core.Semantics.Quorum
 
 open System
 open System.Collections.Generic
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
@@ -115,7 +116,7 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         let n = (count ctx).Number
 
         if n <= 0L then
-            noValue countSpan (sprintf "a quorum of %d issuers" n)
+            noValue ErrorKind.EmptyQuorum countSpan (sprintf "a quorum of %d issuers" n)
 
         int n
 
