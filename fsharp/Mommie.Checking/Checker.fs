@@ -58,6 +58,7 @@ let private violation
             Conjunct = ""
             Span = f.Span
             Message = f.Message
+            Cause = f.Cause
             Values = []
             Trace = trace
         }
@@ -76,6 +77,7 @@ let private violation
             Conjunct = text
             Span = part.Span
             Message = sprintf "%s is false: %s" p.Name text
+            Cause = None
             Values = values
             Trace = trace
         }
@@ -100,6 +102,7 @@ let private violation
                 Conjunct = Show.expr world.Program condition
                 Span = failure.Span
                 Message = failure.Message
+                Cause = None
                 Values = values
                 Trace = trace
             }
@@ -132,22 +135,8 @@ let private coverage (plan: Plan) (explored: Explored) =
             }))
 
 /// The diagnostic that shows a violation at its place.
-let internal complaint (model: Model) (v: Violation) =
-    let code, message =
-        match v.Kind with
-        | ViolationKind.Invariant -> "MOM4008", v.Message
-        | ViolationKind.Evaluation -> "MOM4009", v.Message
-        | ViolationKind.Assertion -> "MOM4010", v.Message
-        | ViolationKind.Temporal -> "MOM4014", v.Message
-
-    match v.Kind with
-    | ViolationKind.Temporal -> Diagnostic.error code v.Span (sprintf "in MODEL %s: %s" model.Name message)
-    | kind ->
-        Diagnostic.error code v.Span (sprintf "in MODEL %s, after %d steps: %s" model.Name v.Trace.Steps.Length message)
-        |> (if kind = ViolationKind.Evaluation then
-                Mending.mend message
-            else
-                id)
+let internal complaint (model: Model) (v: Violation) : Diagnostic =
+    Mending.diagnostic model.Name (Recording.violated v) v.Trace v.Cause
 
 /// Why walks decide nothing, and what they came to.
 let private walksOnly (e: Explored) =
@@ -626,14 +615,14 @@ let check (options: Options) (program: Program) (model: Model) : ModelResult =
                     |> Diagnostic.withMend
                         "Go on with the program, MODEL and options that the checkpoint was made with, or start again without --resume."
                 ]
-        | NoValue(span, message) ->
+        | NoValue(span, message, kind) ->
             nothing
                 options
                 plan
                 "an expression that the MODEL needs has no value"
                 [
                     Diagnostic.error "MOM4003" span (sprintf "in MODEL %s: %s" model.Name message)
-                    |> Mending.mend message
+                    |> Mending.withFix kind
                 ]
 
 /// Checks every MODEL of a program, in the order of the declarations.

@@ -297,7 +297,7 @@ let replayToEnd
             answer ()
         with
         | TooLarge message -> Error [ Diagnostic.error "MOM4011" model.Span $"MODEL {model.Name}: {message}" ]
-        | NoValue(span, message) -> Error [ Diagnostic.error "MOM4003" span message ]
+        | NoValue(span, message, _) -> Error [ Diagnostic.error "MOM4003" span message ]
         | Liveness.Formula.Unsupported(span, message) -> Error [ Diagnostic.error "MOM4005" span message ]
 
     match model with

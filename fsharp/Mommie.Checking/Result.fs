@@ -122,6 +122,8 @@ type Violation =
         Span: Span
         /// what is wrong, as a sentence: "Agreement is false", "the map has no key r1"
         Message: string
+        /// the kind of evaluation error; None for the other violations
+        Cause: Mommie.Core.Model.ErrorKind option
         /// the values that make it false: quantified names first, then the parts that the conjunct compares
         Values: NamedValue list
         /// every step but for an evaluation error or failed ASSERT inside a firing: then the last step is that firing

@@ -21,13 +21,8 @@ type Truth =
 let truth (evaluate: unit -> bool) : Truth =
     try
         if evaluate () then Truth.True else Truth.False
-    with NoValue(span, message) ->
-        Truth.NoValue
-            {
-                Span = span
-                Message = message
-                Assertion = None
-            }
+    with NoValue(span, message, kind) ->
+        Truth.NoValue(noSuccessor kind span message)
 
 /// A condition in properties' scope: `p.x`, PUBLISHED, no local node.
 let condition (started: Started) (ctx: Context) (e: Expr) : View -> Truth =

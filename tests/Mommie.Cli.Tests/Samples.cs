@@ -60,6 +60,13 @@ internal static class Samples
     internal static Violation Violation { get; } =
         new(
             "MOM4008",
+            Diagnostic.Create(
+                "MOM4008",
+                Severity.Error,
+                At("p.mommie", 2, 24, 30),
+                "Agreement is violated in MODEL small after 1 step: Agreement is false with a = 1, b = 2",
+                null
+            ),
             "Agreement",
             "a == b",
             At("p.mommie", 2, 24, 30),
@@ -86,6 +93,7 @@ internal static class Samples
             0.625,
             ["deliver", "lies"],
             ["liars use integers 0 .. 1"],
+            true,
             [new Limit("liars use integers 0 .. 1", "INT a .. b;")],
             [new Coverage("Replica.Assign", At("p.mommie", 3, 1, 18), 12)],
             null,
@@ -113,6 +121,7 @@ internal static class Samples
             0.1,
             ["deliver"],
             [],
+            false,
             [],
             [new Coverage("Replica.Suspect", At("p.mommie", 3, 1, 18), 0)],
             null,
@@ -140,6 +149,7 @@ internal static class Samples
             0.1,
             ["deliver"],
             [],
+            false,
             [],
             [],
             "10 distinct states were allowed, and there are more",

@@ -84,6 +84,8 @@ type Violation =
     {
         /// The diagnostic's code: a false invariant, a failed ASSERT, an evaluation error.
         Code: string
+        /// The violation as every format shows it, with the fix for an evaluation error.
+        Diagnostic: Diagnostic
         /// The invariant, or the transition that failed.
         Property: string
         /// The conjunct of the property that is false, as written; the whole of it when it is no conjunction.
@@ -241,6 +243,8 @@ type ModelReport =
         Reductions: IReadOnlyList<string>
         /// What the MODEL and the tool's bounds leave out, in words.
         Restrictions: IReadOnlyList<string>
+        /// Whether the program allows Byzantine nodes.
+        HasByzantine: bool
         /// Those of the restrictions that a line of the program widens.
         Limits: IReadOnlyList<Limit>
         Coverage: IReadOnlyList<Coverage>

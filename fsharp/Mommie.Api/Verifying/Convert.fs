@@ -150,16 +150,18 @@ let private trace (t: Trace.Trace) : IReadOnlyList<TraceStep> =
 
     start :: List.map step t.Steps |> List.toArray :> IReadOnlyList<TraceStep>
 
-let private code kind =
-    match kind with
-    | "assertion" -> "MOM4010"
-    | "evaluation" -> "MOM4009"
-    | "property" -> "MOM4014"
-    | _ -> "MOM4008"
+let private recordedViolation
+    (model: string)
+    (cause: Mommie.Core.Model.ErrorKind option)
+    (v: Trace.Violated)
+    (t: Trace.Trace)
+    (recorded: string)
+    : Violation =
+    let shown = diagnostic (Mending.diagnostic model v t cause)
 
-let private recordedViolation (v: Trace.Violated) (t: Trace.Trace) (recorded: string) : Violation =
     {
-        Code = code v.Kind
+        Code = shown.Code
+        Diagnostic = shown
         Property = v.Property
         Conjunct = v.Conjunct
         Span = span v.Span
@@ -224,7 +226,7 @@ let recording (file: string) (r: Trace.Recording) : TraceReport =
                     Name = name
                     Liar = liars.Contains name
                 })
-        Violation = recordedViolation violated r.Trace (TraceFile.write r)
+        Violation = recordedViolation r.Model None violated r.Trace (TraceFile.write r)
     }
 
 let private simulation (r: Result.ModelResult) : Simulation | null =
@@ -289,6 +291,7 @@ let model
         Seconds = seconds
         Reductions = strings r.Reductions
         Restrictions = strings r.Bounds
+        HasByzantine = program.Faults |> List.exists _.Kind.IsByzantine
         Limits = r.Limits |> list (fun l -> { Text = l.Text; Widen = l.Widen })
         Coverage =
             r.Coverage
@@ -325,6 +328,8 @@ let model
                 let recording = Recording.violation source.Path source.Text program r
 
                 recordedViolation
+                    r.Name
+                    v.Cause
                     (Recording.violated v)
                     v.Trace
                     (recording |> Option.map TraceFile.write |> Option.defaultValue "")

@@ -25,7 +25,7 @@ let private on (plan: Plan) (search: Started -> Answer) : Answer =
     with
     | Interrupted -> undecided plan "cancelled"
     | TooLarge message
-    | NoValue(_, message)
+    | NoValue(_, message, _)
     | Unsupported(_, message) -> undecided plan message
 
 let private search (options: Options) (plan: Plan) : Answer = on plan (decide options plan)

@@ -231,6 +231,7 @@ let private violation (started: Started) (graph: Graph) (case: Case) (lasso: Cyc
 
     {
         Kind = ViolationKind.Temporal
+        Cause = None
         Property = property.Name
         Conjunct = Show.expr started.World.Program property.Formula
         Span = property.Span

@@ -125,6 +125,7 @@ let tryRun (started: Started) placements (explored: Explored) late (paths: uint6
                     Span = started.World.Model.Span
                     Message = ""
                     Assertion = None
+                    Cause = None
                 }
 
         let last =

@@ -377,7 +377,7 @@ type Explainer(started: Started, machine: Step.Machine) =
                             holds <- true
                         elif values.IsNone then
                             values <- Some(told ())
-                    with NoValue(_, message) ->
+                    with NoValue(_, message, _) ->
                         values <- Some message
 
                     holds)
@@ -426,6 +426,6 @@ type Explainer(started: Started, machine: Step.Machine) =
             try
                 ask ()
             with
-            | NoValue(span, message) -> Some(at span message)
+            | NoValue(span, message, _) -> Some(at span message)
             | TooLarge message -> Some(at t.Span message))
         |> Option.defaultWith (fun () -> at t.Span $"{t.Name} is not enabled at {node.Text}")

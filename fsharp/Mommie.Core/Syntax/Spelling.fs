@@ -71,6 +71,22 @@ let builtinName (b: Builtin) : string =
     | Builtin.Slice -> "SLICE"
     | Builtin.Get -> "GET"
 
+/// The built-in functions whose names are reserved words.
+let reservedBuiltins: Builtin list =
+    [
+        Builtin.Count
+        Builtin.Min
+        Builtin.Max
+        Builtin.Len
+        Builtin.Append
+        Builtin.Domain
+        Builtin.Some
+        Builtin.Value
+        Builtin.Order
+        Builtin.Honest
+        Builtin.Correct
+    ]
+
 /// The built-in functions whose names a program may also declare.
 let contextualBuiltins: Map<string, Builtin> =
     [ Builtin.Concat; Builtin.Slice; Builtin.Get ]

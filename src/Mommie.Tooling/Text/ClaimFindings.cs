@@ -14,7 +14,7 @@ internal static class ClaimFindings
         foreach (var claim in report.Claims)
         {
             if (claim.Run is { IsFromModelCheck: false } run)
-                yield return Findings.Of(run.Model, run.Violation);
+                yield return Findings.Of(run.Violation);
             if (claim.Obstacle is { } obstacle)
                 yield return new(obstacle, Flow(claim.Counterexample));
         }

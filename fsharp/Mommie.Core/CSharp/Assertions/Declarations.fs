@@ -258,7 +258,13 @@ let functions (cx: Context) : CsDeclaration list =
                             "throw new "
                             + cx.Runtime "InvalidOperationException"
                             + "("
-                            + quote ("ASSUME " + Wording.expr cx.Words a + " does not hold (" + cx.Place a.Span + ")")
+                            + quote (
+                                "ASSUME "
+                                + Mommie.Core.Semantics.Show.expr cx.Program a
+                                + " does not hold ("
+                                + cx.Place a.Span
+                                + ")"
+                            )
                             + ")"
                         )
                     )

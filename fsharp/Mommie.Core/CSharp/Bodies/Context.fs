@@ -392,18 +392,6 @@ type Context(program: Program, sourceFile: string, space: string, runs: bool) =
     /// `file:line` of a span.
     member this.Place(span: Span) = this.File + ":" + string span.StartLine
 
-    /// How messages write the Model.
-    member _.Words: Mommie.Core.CSharp.Wording.Words =
-        {
-            SetOf =
-                fun role ->
-                    program.Roles
-                    |> List.tryFind (fun r -> r.Name = role)
-                    |> Option.map _.Set
-                    |> Option.defaultValue role
-            FieldsOf = fun record -> records[record].Fields |> List.map _.Name
-        }
-
 /// The smaller of the two types that is not `anything`, member by member: what a comparison or union works on.
 let rec join (a: Type) (b: Type) : Type =
     match a, b with

@@ -241,7 +241,7 @@ let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement 
     | Assert e ->
         [
             place
-            Do(call node "Assert" [ value e; Word(Names.quote (Wording.expr cx.Words e)) ])
+            Do(call node "Assert" [ value e; Word(Names.quote (Show.expr cx.Program e)) ])
         ]
     | Retire p when env.Runs -> [ place; Do(retire env p) ]
     | Retire p ->
@@ -249,7 +249,7 @@ let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement 
             Comment(
                 cx.Place s.Span
                 + ": RETIRE "
-                + Wording.pattern cx.Words p
+                + Show.pattern cx.Program p
                 + " has nothing to compare"
             )
         ]
@@ -325,7 +325,7 @@ let private requirePattern (env: Env) (p: Pattern) : CsStatement list =
     match issuers @ record with
     | [] -> []
     | conditions ->
-        require env p.Span (Wording.pattern cx.Words p) (conditions |> List.reduce (fun a b -> Infix("&&", a, b)))
+        require env p.Span (Show.pattern cx.Program p) (conditions |> List.reduce (fun a b -> Infix("&&", a, b)))
 
 /// The conditions of a trigger that can be told from the state and the bindings.
 let requirements (env: Env) (t: Transition) : CsStatement list =
@@ -337,11 +337,11 @@ let requirements (env: Env) (t: Transition) : CsStatement list =
            require
                env
                g.Binder.Span
-               ("FOR " + g.Binder.Name + " IN " + Wording.expr cx.Words g.Source)
+               ("FOR " + g.Binder.Name + " IN " + Show.expr cx.Program g.Source)
                (call (translate env g.Source.Type g.Source) "Contains" [ Word(cx.Local g.Binder.Name) ])))
     @ (t.Where
-       |> Option.map (fun e -> require env e.Span ("WHERE " + Wording.expr cx.Words e) (translate env TBool e))
+       |> Option.map (fun e -> require env e.Span ("WHERE " + Show.expr cx.Program e) (translate env TBool e))
        |> Option.defaultValue [])
     @ (t.Unless
-       |> Option.map (fun p -> require env p.Span ("UNLESS " + Wording.pattern cx.Words p) (Prefix("!", known env p)))
+       |> Option.map (fun p -> require env p.Span ("UNLESS " + Show.pattern cx.Program p) (Prefix("!", known env p)))
        |> Option.defaultValue [])

@@ -51,15 +51,23 @@ let private isRaised (program: Program) (e: MExpr) (kind: ErrorKind) : bool =
 let mayFail (program: Program) (e: MExpr) : bool =
     Failures.exists program (isRaised program) e
 
-/// The same, except for a quorum whose size is a constant of the MODEL. That fails for every candidate or for none, so candidates may be pruned.
-let mayFailForSome (program: Program) (e: MExpr) : bool =
-    let hasConstantSizes (e: MExpr) : bool =
-        Failures.patternsOf e
-        |> List.choose Failures.quorumSize
-        |> List.forall Reads.isClosed
+/// A quorum whose size is a constant of the MODEL fails for every candidate or for none.
+let private isUniform (e: MExpr) (kind: ErrorKind) : bool =
+    kind.IsEmptyQuorum
+    && Failures.patternsOf e
+       |> List.choose Failures.quorumSize
+       |> List.forall Reads.isClosed
 
-    e
-    |> Failures.exists program (fun e kind -> isRaised program e kind && not (kind.IsEmptyQuorum && hasConstantSizes e))
+/// Whether the expression may fail for some candidates and not for others, so that none may be skipped.
+let mayFailForSome (program: Program) (e: MExpr) : bool =
+    Failures.exists program (fun e kind -> isRaised program e kind && not (isUniform e kind)) e
+
+/// The same, without the two errors that almost every invariant may have: reading a node's variable, and calling an EXTERN.
+let mayFailOnData (program: Program) (e: MExpr) : bool =
+    let isCommon (e: MExpr) : bool =
+        e.Node.IsNodeVariable || e.Node.IsCallPure || e.Node.IsCallReads
+
+    Failures.exists program (fun e kind -> isRaised program e kind && not (isUniform e kind || isCommon e)) e
 
 /// Operators that have a value only where their arguments do.
 let private strict =
@@ -73,10 +81,20 @@ let private strict =
             "Quotient"
             "Remainder"
             "TheOnly"
+            "Strict"
         ]
 
+/// Whether the name is that of a strict operator, and not of something of the program that is spelled like one.
+let private isStrict (program: Program) (name: string) : bool =
+    let functions =
+        program.Functions @ List.collect (fun (n: Node) -> n.Functions) program.Nodes
+
+    strict.Contains name
+    && functions |> List.forall (fun f -> f.Name <> name)
+    && program.Externs |> List.forall (fun x -> x.Name <> name)
+
 /// Whether TLC, evaluating what follows, evaluates the value wherever the conditions of the path are as they say.
-let isEvaluated (path: (Expr * bool) list) (value: Expr) (isAction: bool) (following: Expr) : bool =
+let isEvaluated (program: Program) (path: (Expr * bool) list) (value: Expr) (isAction: bool) (following: Expr) : bool =
     let says condition truth =
         path
         |> List.exists (fun (c, isThen) ->
@@ -99,7 +117,7 @@ let isEvaluated (path: (Expr * bool) list) (value: Expr) (isAction: bool) (follo
            | Prefix(_, a)
            | Field(a, _)
            | Commented(_, a) -> go names a
-           | Apply(name, args) -> strict.Contains name && all args
+           | Apply(name, args) -> isStrict program name && all args
            | Tuple items
            | Set items -> all items
            | Record fields -> all (List.map snd fields)
@@ -142,8 +160,14 @@ let isEvaluated (path: (Expr * bool) list) (value: Expr) (isAction: bool) (follo
     (if isAction then conjuncts else go) Map.empty following
 
 /// What to check so that the value is evaluated, where what follows, an action or an expression, does not make TLC do so.
-let evaluating (path: (Expr * bool) list) (value: Expr) (isAction: bool) (following: Expr) : Expr option =
-    if isEvaluated path value isAction following then
+let evaluating
+    (program: Program)
+    (path: (Expr * bool) list)
+    (value: Expr)
+    (isAction: bool)
+    (following: Expr)
+    : Expr option =
+    if isEvaluated program path value isAction following then
         None
     else
         let conditions =

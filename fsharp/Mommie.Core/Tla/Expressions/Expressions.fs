@@ -18,6 +18,10 @@ type private MExpr = Mommie.Core.Model.Tree.Expr
 let rec expr (s: Scope) (e: MExpr) : Expr =
     let sub = expr s
     let em = s.Emission
+    let mayFail = Evaluated.mayFail em.Program
+
+    let strictly (args: MExpr list) : (Expr list -> Expr) -> Expr =
+        Strictness.call em e (List.map sub args)
 
     match e.Node with
     | IntLiteral n -> Int n
@@ -36,19 +40,31 @@ let rec expr (s: Scope) (e: MExpr) : Expr =
     | ExprNode.Local name -> local s name
     | Variable name -> variable s name
     | NodeVariable(p, role, name) -> At(Name(em.Names.Global(Key.variable role name, name)), sub p)
-    | CallFunction(name, args) -> Apply(em.Names.Global(Key.func name, name), List.map sub args)
-    | CallNodeFunction(role, name, args) -> callNodeFunction s role name (List.map sub args)
-    | CallPure(name, args) -> Apply(em.Names.Global(Key.externName name, name), List.map sub args)
+    | CallFunction(name, args) ->
+        let operator = em.Names.Global(Key.func name, name)
+        strictly args (fun values -> Apply(operator, values))
+    | CallNodeFunction(role, name, args) -> strictly args (callNodeFunction s role name)
+    | CallPure(name, args) ->
+        let operator = em.Names.Global(Key.externName name, name)
+
+        if em.Plan.Answers[name].IsDefined then
+            strictly args (fun values -> Apply(operator, values))
+        else
+            Apply(operator, List.map sub args)
     | CallReads(name, args) ->
         let args = List.map sub args
 
         match em.Plan.Answers[name] with
-        | Plan.Answer.Defined _ -> Apply(em.Names.Global(Key.externName name, name), args)
+        | Plan.Answer.Defined _ ->
+            Strictness.call em e args (fun values -> Apply(em.Names.Global(Key.externName name, name), values))
         | Plan.Answer.Reads
         | Plan.Answer.Restores
         | Plan.Answer.Interpreted
         | Plan.Answer.Choice -> Apply(em.Names.Global(Key.externName name, name), s.History :: args)
     | MakeRecord(name, values) -> makeRecord em.Program name (List.map sub values)
+    // Without faults, these ignore a single principal.
+    | BuiltinCall((Builtin.Honest | Builtin.Correct) as builtin, args) when e.Type = TBool && not em.Plan.Byzantine ->
+        strictly args (builtinCall em builtin args)
     | BuiltinCall(builtin, args) -> builtinCall em builtin args (List.map sub args)
     | Unary(UnaryOp.Not, a) -> negate (sub a)
     | Unary(UnaryOp.Negate, a) ->
@@ -64,7 +80,10 @@ let rec expr (s: Scope) (e: MExpr) : Expr =
                 Filter(bound (bindName s g.Binder) (sub g.Source), sub body) |> simplerFilter
             ]
         )
-    | ExprNode.Let(b, value, body) -> Let([ define (bindName s b) [] (sub value) ], sub body)
+    | ExprNode.Let(b, value, body) ->
+        let name = bindName s b
+        let isForced = mayFail value && not (Strictness.reads em.Program b.Name body)
+        Let([ define name [] (sub value) ], Strictness.after em (if isForced then [ Name name ] else []) (sub body))
     | IfThenElse(c, a, b) -> If(sub c, sub a, sub b)
     | Always a -> Prefix("[]", sub a)
     | Eventually a -> Prefix("<>", sub a)
@@ -81,25 +100,16 @@ let rec expr (s: Scope) (e: MExpr) : Expr =
     | With(r, changes) -> Except(sub r, changes |> List.map (fun (f, _, v) -> PathField(field f), sub v))
     | ExprNode.Tuple items -> Tuple(List.map sub items)
     | SetLiteral items -> Set(List.map sub items)
-    | SetComprehension(head, qualifiers) -> setOfClauses (sub head) (qualifierClauses s qualifiers)
+    | SetComprehension(head, qualifiers) ->
+        match setOfClauses (sub head) (qualifierClauses s qualifiers) with
+        // TLC filters lies and subsets only for the members that it is asked about.
+        | Filter(b, _) as filter when not (Failures.patternsOf e).IsEmpty && mayFail e ->
+            Image(Name b.Name, [ bound b.Name filter ])
+        | set -> set
     | SeqLiteral items -> Tuple(List.map sub items)
     | MapLiteral [] -> Tuple []
     | MapLiteral entries ->
-        let isLiteral (k: MExpr) =
-            match k.Node with
-            | IntLiteral _
-            | StringLiteral _
-            | EnumMember _
-            | PrincipalAtom _
-            | OpaqueAtom _ -> true
-            | _ -> false
-
-        let keys = List.map fst entries
-
-        if
-            keys.Length = 1
-            || (List.forall isLiteral keys && (List.distinct keys).Length = keys.Length)
-        then
+        if (Failures.ofNode e).IsEmpty then
             entries
             |> List.map (fun (k, v) -> Infix(":>", sub k, sub v))
             |> List.reduce (fun a b -> Infix("@@", a, b))
@@ -119,7 +129,8 @@ let rec expr (s: Scope) (e: MExpr) : Expr =
                    | Bind _
                    | Define _ -> false)
             ->
-            Function([ bound k (setOfClauses (Name k) clauses) ], sub value)
+            let map = Function([ bound k (setOfClauses (Name k) clauses) ], sub value)
+            if mayFail value then Strictness.eager map else map
         | k, _ -> Apply(em.Demand("map of", "MapOf"), [ setOfClauses (Tuple [ k; sub value ]) clauses ])
     | Known p -> existsClauses (matchPattern s (plainly (knownSource s p)) p).Clauses
     | Published p -> existsClauses (matchPattern s (plainly Facts) p).Clauses
@@ -132,14 +143,22 @@ and private knownSource (s: Scope) (p: Pattern) =
     | None -> Available
 
 and private quantified (s: Scope) quantifier (generators: Generator list) body : Expr =
+    let mayFail = Evaluated.mayFail s.Emission.Program
+    let isOrdered = Ordering.matters s generators body
+
+    let clauses () : Clause list =
+        generators
+        |> List.collect (fun g ->
+            if isOrdered then
+                Ordering.bind s g.Binder (expr s g.Source)
+            else
+                [ Bind(bindName s g.Binder, expr s g.Source) ])
+
     match quantifier with
-    | Quantifier.Exists ->
-        existsClauses (
-            (generators |> List.map (fun g -> Bind(bindName s g.Binder, expr s g.Source)))
-            @ [ Guard(expr s body) ]
-        )
+    | Quantifier.Exists -> existsClauses (clauses () @ [ Guard(expr s body) ])
+    | Quantifier.Forall when isOrdered -> negate (existsClauses (clauses () @ [ Guard(negate (expr s body)) ]))
     | Quantifier.Forall ->
-        // Bounds in one list where none of them needs an earlier one.
+        // Bounds in one list where none of them needs an earlier one, or may fail although an earlier one is empty.
         let rec nest (generators: Generator list) =
             match generators with
             | [] -> expr s body
@@ -150,6 +169,7 @@ and private quantified (s: Scope) quantifier (generators: Generator list) body :
                 match nest rest with
                 | Forall(bounds, inner) when
                     not rest.IsEmpty
+                    && not (mayFail rest.Head.Source)
                     && not (bounds |> List.exists (fun (b: Bound) -> uses name b.Set))
                     ->
                     Forall(bound name set :: bounds, inner)

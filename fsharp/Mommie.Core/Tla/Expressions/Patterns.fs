@@ -19,13 +19,16 @@ type private MExpr = Mommie.Core.Model.Tree.Expr
 let private mentionsIssuer (e: MExpr) =
     Walk.exists (fun e -> e.Node = Issuer) e
 
+/// Whether an expression of the pattern reads the statement that is being matched.
+let private isPerStatement (p: Pattern) (e: MExpr) : bool =
+    let names = Walk.localNames e
+
+    mentionsIssuer e
+    || patternBinders p |> List.exists (fun b -> names.Contains b.Name)
+
 // What is asked that depends on no record and no issuer: the program evaluates it whether or not there is a record.
 let private asked (m: Matching) (p: Pattern) : MExpr list =
-    let own = patternBinders p |> List.map _.Name |> Set.ofList
-
-    let ofOwn (e: MExpr) =
-        mentionsIssuer e || not (Set.isEmpty (Set.intersect own (Walk.localNames e)))
-
+    let ofOwn = isPerStatement p
     let slots = Walk.issuerExprs p.Issuer
 
     // A quorum's slots are evaluated together.
@@ -112,17 +115,27 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
             | Equals _
             | Univalent -> false)
 
+    let required: ((Expr -> Expr) * MExpr) list =
+        [
+            for i, (d, f) in fields do
+                match f with
+                | Equals e when not (later i) -> (fun x -> Field(x, field d.Name)), e
+                | _ -> ()
+            for i, e in List.indexed p.Is do
+                if not (m.LaterWhole.Contains i) then
+                    id, e
+        ]
+
+    /// Some required value may be evaluated only for a statement that exists and has the other values.
+    let failsPerStatement =
+        required
+        |> List.exists (fun (_, e) -> isPerStatement p e && mayFail em.Program e)
+
     /// What the pattern asks of the record x of any issuer.
-    let equalities x =
-        (fields
-         |> List.choose (fun (i, (d: Binder, f)) ->
-             match f with
-             | Equals e when not (later i) -> Some(equal (Field(x, field d.Name)) (expr s e))
-             | _ -> None))
-        @ (p.Is
-           |> List.indexed
-           |> List.filter (fun (i, _) -> not (m.LaterWhole.Contains i))
-           |> List.map (fun (_, e) -> equal x (expr s e)))
+    let equalities (x: Expr) : Expr list =
+        required
+        |> List.sortBy (fun (_, e) -> failsPerStatement && isPerStatement p e)
+        |> List.map (fun (part, e) -> equal (part x) (expr s e))
 
     let withRecord x (issuer: Expr option) =
         { s with
@@ -162,6 +175,7 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
             |> List.filter (fun (i, e) -> not (m.LaterWhole.Contains i) && not (mentionsOwn e))
 
         match whole with
+        | _ when failsPerStatement -> None
         | (_, e) :: _ -> Some(expr s e)
         | [] ->
             let values =
@@ -344,8 +358,9 @@ let matchPattern (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p: Pat
     // What another one contains is evaluated with it.
     let strict =
         values
-        |> List.filter (fun v -> not (List.exists (fun w -> w <> v && isEvaluated [] v false w) values))
-        |> List.choose (fun v -> evaluating [] v false following)
+        |> List.filter (fun v ->
+            not (List.exists (fun w -> w <> v && isEvaluated s.Emission.Program [] v false w) values))
+        |> List.choose (fun v -> evaluating s.Emission.Program [] v false following)
 
     { matched with
         Clauses = List.map Guard strict @ matched.Clauses

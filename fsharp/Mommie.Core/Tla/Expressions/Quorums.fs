@@ -39,6 +39,10 @@ let quorum
         | IntLiteral n when n > 0L -> []
         | _ -> [ Guard(Apply(em.Demand("positive", "IsPositive"), [ size ])) ]
 
+    // A size that reads the record is tested once that is bound.
+    let sized (take: Clause list) : Clause list =
+        if recordFirst then take @ positive else positive @ take
+
     let enough (q: Expr) =
         if exact then
             equal (Apply("Cardinality", [ q ])) size
@@ -94,7 +98,7 @@ let quorum
         match binder, m.Track with
         | None, false ->
             {
-                Clauses = positive @ take @ [ Guard(enough issuers) ]
+                Clauses = sized take @ [ Guard(enough issuers) ]
                 Record = x
                 Uses = []
             }
@@ -107,15 +111,14 @@ let quorum
 
                 {
                     Clauses =
-                        positive
-                        @ take
+                        sized take
                         @ [ chosen; Bind(used, Apply(em.Demand("product", "Product"), [ each ])) ]
                     Record = x
                     Uses = [ Image(At(Name used, Name i), [ bound i (Name q) ]) ]
                 }
             else
                 {
-                    Clauses = positive @ take @ [ chosen ]
+                    Clauses = sized take @ [ chosen ]
                     Record = x
                     Uses = []
                 }
@@ -220,7 +223,7 @@ let quorum
 
         if binder.IsNone && maps.IsEmpty && not m.Track then
             {
-                Clauses = positive @ take @ [ Guard(enough issuers) ]
+                Clauses = sized take @ [ Guard(enough issuers) ]
                 Record = part
                 Uses = []
             }
@@ -240,8 +243,7 @@ let quorum
 
                 {
                     Clauses =
-                        positive
-                        @ take
+                        sized take
                         @ [ chosen; Bind(used, product each) ]
                         @ (maps
                            |> List.map (fun (name, f) ->
@@ -267,7 +269,7 @@ let quorum
                                 Define(name, Function([ bound i (Name q) ], Field(At(Name records, Name i), f)))))
 
                 {
-                    Clauses = positive @ take @ [ chosen ] @ clauses
+                    Clauses = sized take @ [ chosen ] @ clauses
                     Record = part
                     Uses = []
                 }

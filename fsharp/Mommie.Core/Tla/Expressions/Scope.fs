@@ -180,6 +180,10 @@ type Clause =
     | Define of string * Expr
     | Guard of Expr
 
+/// Whether the set cannot fail. TLC evaluates all sets of one quantifier, even if the first is empty.
+let private isPlain (b: Bound) : bool =
+    not (contains (fun part -> part.IsApply || part.IsAt || part.IsChoose) b.Set)
+
 /// `\E ... : ...` of the clauses: true when they can be satisfied.
 let rec existsClauses (clauses: Clause list) : Expr =
     match clauses with
@@ -198,6 +202,7 @@ let rec existsClauses (clauses: Clause list) : Expr =
         | Exists(bounds, body) when
             not (List.exists (fun (b: Bound) -> uses name b.Set) bounds)
             && not (List.exists (fun (b: Bound) -> b.Name = name) bounds)
+            && List.forall isPlain bounds
             ->
             Exists(bound name set :: bounds, body)
         | inner -> Exists([ bound name set ], inner)

@@ -160,6 +160,7 @@ let private operatorSections
                 "remainder"
                 "slice"
                 "get"
+                "strict"
                 "product"
                 "map"
                 "options"

@@ -207,7 +207,9 @@ let private action
         alive e node self true @ callGuard @ (early |> List.map (expr place >> asValue))
 
     let name, comments = heading e role t form
-    let whole = conj [ conj guards; compose all (free inner) inner ]
+
+    let whole =
+        conj [ conj guards; compose all (free inner + exhausted e t clauses) inner ]
 
     { define name (selfName :: given) (if form = Form.Idle then unprimed whole else whole) with
         Comments = comments

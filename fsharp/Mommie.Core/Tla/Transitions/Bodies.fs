@@ -108,7 +108,7 @@ and private step (s: Statement) (r: Run) : Run =
     | Assert e ->
         let r = settle [ e ] r
         add (Checked(check (expr r.Scope e) "ASSERT failed" em s.Span)) r
-    | Retire p -> Retires.retire p r
+    | Retire p -> r |> Retires.evaluate p |> Retires.retire p
 
 and private branch (condition: MExpr) a b (r: Run) : Run =
     let em = r.Scope.Emission

@@ -42,7 +42,7 @@ let private orderFree (em: Emission) role (b: Binder) (body: Statement list) =
 let private mayFail (item: Item) : bool = item.IsChecked || item.IsNeeded
 
 /// Items in order, as definitions around an expression. There is no choice among them.
-let private around (items: Item list) (body: Expr) =
+let private around (program: Program) (items: Item list) (body: Expr) =
     List.foldBack
         (fun item inner ->
             match item with
@@ -56,22 +56,22 @@ let private around (items: Item list) (body: Expr) =
                     inner
             | Checked c -> If(c, inner, inner)
             | Needed(path, value) ->
-                match Evaluated.evaluating path value false inner with
+                match Evaluated.evaluating program path value false inner with
                 | Some condition -> If(condition, inner, inner)
                 | None -> inner)
         items
         body
 
 /// The set of the values that an expression may have after the items, whatever they choose.
-let private outcomes (items: Item list) (result: Expr) : Expr =
+let private outcomes (program: Program) (items: Item list) (result: Expr) : Expr =
     (items, Set [ result ])
     ||> List.foldBack (fun item inner ->
         match item with
         | Chosen(name, set) -> Prefix("UNION", Image(inner, [ bound name set ]))
-        | Defined _ -> around [ item ] inner
+        | Defined _ -> around program [ item ] inner
         | Checked condition -> If(condition, inner, Set [])
         | Needed(path, value) ->
-            Evaluated.evaluating path value false inner
+            Evaluated.evaluating program path value false inner
             |> Option.fold (fun inner condition -> If(condition, inner, Set [])) inner)
 
 /// Runs `body` where `taken` holds and nothing otherwise.
@@ -123,7 +123,7 @@ let inOrder (run: Statement list -> Run -> Run) (b: Binder) (source: MExpr) (inn
             (If(
                 equal (Name count) (Int 0L),
                 Set [ Carried.pack parts r ],
-                outcomes (Chosen(before, previous) :: items) (Carried.pack parts once)
+                outcomes r.Scope.Emission.Program (Chosen(before, previous) :: items) (Carried.pack parts once)
             ))
 
     let all, whole = names.Fresh "outcomes", names.Fresh "folded"
@@ -196,12 +196,12 @@ let each (run: Statement list -> Run -> Run) span (b: Binder) (source: MExpr) (i
             if not (List.exists mayFail items) then
                 r
             else
-                add (Checked(Forall([ bound own set ], around (List.rev items) (Bool true)))) r
+                add (Checked(Forall([ bound own set ], around em.Program (List.rev items) (Bool true)))) r
         | _ ->
             let members = em.Names.Fresh "members"
             let once = run inner (place (Name before) { r with Items = [] })
 
-            let result = around (List.rev once.Items) (Carried.pack components once)
+            let result = around em.Program (List.rev once.Items) (Carried.pack components once)
             let initial = Carried.pack components r
             let without = Infix("\\", Name rest, Set [ Name own ])
             let domain = [ bound rest (Prefix("SUBSET", Name members)) ]
@@ -237,6 +237,10 @@ let each (run: Statement list -> Run -> Run) span (b: Binder) (source: MExpr) (i
 
                 r
                 |> add (Defined(whole, Let([ definition ], At(Name fold, all))))
+                |> (if List.exists mayFail items then
+                        add (Needed([], Name whole))
+                    else
+                        id)
                 |> place (Name whole)
             else
                 // Every order is tried; where two of them differ, the program has no meaning.

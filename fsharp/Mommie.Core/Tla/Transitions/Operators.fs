@@ -68,6 +68,12 @@ let values (e: Emission) (l: Letters) (words: string array) : Definition option 
     | "get" ->
         define name [ m; x; y ] (At(Infix("@@", Name m, Infix(":>", Name x, Name y)), Name x))
         |> commented [ "m[x], or y if x is no key of m. y is evaluated in both cases." ]
+    | "strict" ->
+        define name [ s; x ] (If(equal (Name s) (Name s), Name x, Name x))
+        |> commented
+            [
+                "x, after S has been evaluated: an undefined part of S is an error even if x does not use it."
+            ]
     | "the" ->
         define
             name
@@ -177,7 +183,8 @@ let values (e: Emission) (l: Letters) (words: string array) : Definition option 
                         )
                     ]
                 )
-            ))
+             )
+             |> Strictness.eager)
         |> commented
             [
                 "The map with these <<key, value>> pairs; two values for one key are an error."

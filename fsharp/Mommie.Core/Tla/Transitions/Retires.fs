@@ -223,3 +223,50 @@ let retire (p: Pattern) (r: Run) : Run =
         |> onlyIf (node.Shelves.Contains p.Record) (shelve p)
     else
         r
+
+/// Outside the machine for a temporal property a RETIRE changes nothing, but its pattern must be defined for every statement that it is tested on:
+/// those available, and through the slot `_` the node's own publications.
+let evaluate (p: Pattern) (r: Run) : Run =
+    let em = r.Scope.Emission
+
+    let singly =
+        match p.Issuer with
+        | AtLeast(_, issuers, _)
+        | ExactlyMany(_, issuers, _)
+        | AllOf issuers ->
+            let issuer: Binder =
+                {
+                    Name = "retired issuer"
+                    Type = Types.TPrincipal
+                    Span = p.Span
+                }
+
+            { p with
+                Issuer = OneOf(issuer, issuers)
+            }
+        | AnyIssuer
+        | ThePrincipal _
+        | OneOf _ -> p
+
+    let own (r: Run) (statements: Expr) : Expr =
+        let name = em.Names.Fresh "stm"
+        let isOwn = equal (Field(Name name, "by")) r.Scope.Self
+        Filter(bound name statements, conj [ isOwn; Selectors.matches r.Scope p (Name name) (Bool false) (Bool false) ])
+
+    if
+        em.Plan.Live.IsNone
+        && not (IssuerSets.isUsedIn p)
+        && List.exists (Evaluated.mayFail em.Program) (Walk.patternExprs singly)
+    then
+        let r = settle (Walk.patternExprs p) r
+
+        let available =
+            setOfClauses (Bool true) (matchPattern r.Scope (plainly Available) singly).Clauses
+
+        let published =
+            published em p.Record |> Option.filter (fun _ -> p.Verifier.IsAnyVerifier)
+
+        (r, available :: List.map (own r) (Option.toList published))
+        ||> List.fold (fun r value -> add (Needed([], value)) r)
+    else
+        r

@@ -145,6 +145,13 @@ let private lastCall (history: Expr) =
 
     If(equal history (Tuple []), Set [], Set [ Tuple [ At(call, Int 1L); before; At(call, Int 2L) ] ])
 
+/// Whether a MODEL can leave the result type of an EXTERN without values.
+let private mayLackResults (program: Program) (name: string) : bool =
+    program.Externs
+    |> List.filter (fun x -> x.Name = name)
+    |> List.choose _.Result
+    |> List.exists (fun t -> not (t.IsTBool || t.IsTEnum || t.IsTSet || t.IsTSeq || t.IsTMap || t.IsTOption))
+
 /// A call of an EXTERN, its answer called `name` where it is wanted.
 let callStateful (name: string option) f (args: Expr list) (r: Run) : Run =
     let em = r.Scope.Emission
@@ -152,6 +159,13 @@ let callStateful (name: string option) f (args: Expr list) (r: Run) : Run =
 
     match em.Plan.Answers[f] with
     | Plan.Answer.Defined _ ->
+        let mayFail =
+            em.Program.Models
+            |> List.collect _.Externs
+            |> List.exists (fun d -> d.Name = f && Evaluated.mayFail em.Program d.Body)
+
+        let r = if mayFail then add (Needed([], Apply(op, args))) r else r
+
         match name with
         | Some n -> add (Defined(n, Apply(op, args))) r
         | None -> r
@@ -200,7 +214,15 @@ let callStateful (name: string option) f (args: Expr list) (r: Run) : Run =
             em.Program.Externs
             |> List.exists (fun e -> e.Name = f && e.Kind = ExternKind.Reads)
 
-        let r = add (Chosen(answer, Apply(op, before :: history :: args))) r
+        let answers = Apply(op, before :: history :: args)
+
+        let r =
+            if em.Plan.Answers[f].IsChoice && mayLackResults em.Program f then
+                add (Checked(Apply("Assert", [ Infix("#", answers, Set []); String $"{op} has no result" ]))) r
+            else
+                r
+
+        let r = add (Chosen(answer, answers)) r
 
         let r =
             if not isReads && isKept f r then

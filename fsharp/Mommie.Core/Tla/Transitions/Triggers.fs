@@ -88,7 +88,7 @@ let matched
 
     clauses, uses
 
-/// The conjuncts of WHERE: those that come first, since they need no match and no error could be hidden by that, and the others.
+/// The conjuncts of WHERE: what is tested before the match, which cannot fail, and what is tested after it.
 let conditions (e: Emission) (t: Transition) : MExpr list * MExpr list =
     let conjuncts = t.Where |> Option.map Walk.conjuncts |> Option.defaultValue []
 
@@ -116,14 +116,42 @@ let conditions (e: Emission) (t: Transition) : MExpr list * MExpr list =
                 | _ -> false)
             c
 
-    let early =
-        conjuncts
-        |> List.takeWhile (needsMatch >> not)
-        |> List.filter (mayFail e.Program >> not)
+    let leading = conjuncts |> List.takeWhile (needsMatch >> not)
 
-    early,
-    conjuncts
-    |> List.filter (fun c -> not (List.exists (fun x -> obj.ReferenceEquals(x, c)) early))
+    let matchingMayFail =
+        List.collect Walk.patternExprs t.When @ (t.Picks |> List.map _.Source)
+        |> List.exists (mayFailForSome e.Program)
+
+    // A false one disables the transition and so hides the errors of the match and of the conjuncts before it. An undefined one hides nothing.
+    let early =
+        [
+            for index, c in List.indexed leading do
+                if not (mayFail e.Program c) then
+                    c
+                elif matchingMayFail || List.exists (mayFail e.Program) (List.take index leading) then
+                    yield! Option.toList (Definedness.unlessFalse e.Program c)
+        ]
+
+    early, List.filter (mayFail e.Program) leading @ List.skip leading.Length conjuncts
+
+/// The names of the clauses that must take every value, since the trigger may fail for one. TLC would stop at the first that enables the action.
+let exhausted (e: Emission) (t: Transition) (clauses: Clause list) : Set<string> =
+    let partial = Walk.triggerExprs t |> List.filter (mayFailForSome e.Program)
+    let read = partial |> List.map Walk.localNames |> Set.unionMany
+
+    set
+        [
+            for b in instanceBinders t @ List.collect patternBinders t.When do
+                if read.Contains b.Name then
+                    e.Names.Local b.Name
+            // The issuer has no name of the program.
+            if partial |> List.exists (Walk.exists _.Node.IsIssuer) then
+                for clause in clauses do
+                    match clause with
+                    | Bind(name, _) -> name
+                    | Define _
+                    | Guard _ -> ()
+        ]
 
 /// What the trigger asks after it has matched, of what is held then: `late` conjuncts of WHERE, and UNLESS.
 let guards (after: Scope) (t: Transition) (late: MExpr list) : Clause list =

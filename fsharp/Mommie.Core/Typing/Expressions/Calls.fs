@@ -12,24 +12,7 @@ open Mommie.Core.Typing.References
 module S = Mommie.Core.Syntax.Tree
 module M = Mommie.Core.Model.Tree
 
-let private builtins =
-    [
-        "COUNT"
-        "MIN"
-        "MAX"
-        "LEN"
-        "APPEND"
-        "CONCAT"
-        "SLICE"
-        "GET"
-        "DOMAIN"
-        "SOME"
-        "VALUE"
-        "ORDER"
-        "HONEST"
-        "CORRECT"
-        "!"
-    ]
+let private builtins = Mommie.Core.Model.BuiltinTable.names @ [ "!" ]
 
 /// The built-in function that a call of the name means, unless the program declares something callable under that name.
 let contextualBuiltin (ctx: Context) (scope: Scope) (name: string) : S.Builtin option =

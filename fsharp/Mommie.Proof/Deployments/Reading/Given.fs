@@ -142,7 +142,7 @@ let worth (started: Start.Started) (me: string option) (e: Expr) : D.Worth =
             | TBool -> D.Worth.Truth(isTrue value)
             | _ -> D.Worth.Other
         with
-        | World.NoValue(_, message) -> D.Worth.Undefined message
+        | World.NoValue(_, message, _) -> D.Worth.Undefined message
         | World.TooLarge message -> D.Worth.Undefined message
 
 /// The number that an expression of constants, role sets and FUNCTIONs is; None where it is another or has no value.

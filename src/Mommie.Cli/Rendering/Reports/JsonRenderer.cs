@@ -351,6 +351,7 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         json.WriteString("code", v.Code);
         json.WriteString("conjunct", v.Conjunct);
         json.WriteString("message", v.Message);
+        json.WriteString("mend", v.Diagnostic.Mend);
         json.WriteNumber("line", v.Span.StartLine);
         Named(json, "values", v.Values);
         json.WriteNumber("traceLength", v.TraceLength);

@@ -45,7 +45,7 @@ internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
         output.WriteLine(style.Strong($"MODEL {trace.Model}") + $" of {trace.ProgramName}");
         output.WriteLine();
         if (trace.Violation.Property.Length > 0)
-            VerificationText.WriteViolation(trace.Model, trace.Violation);
+            VerificationText.WriteViolation(trace.Violation);
         else
             VerificationText.WriteRun(trace.Violation);
     }

@@ -41,7 +41,7 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
         foreach (var model in report.Models)
         {
             if (model.Violated is not null)
-                WriteViolation(model.Name, model.Violated);
+                WriteViolation(model.Violated);
         }
 
         if (report.Induction is not null)
@@ -60,7 +60,7 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
             output.WriteLine(style.Strong($"MODEL {model.Name}"));
             WriteFacts(ReportFact.Of(model, verbose: true));
             if (model.Violated is not null)
-                WriteViolation(model.Name, model.Violated);
+                WriteViolation(model.Violated);
         }
 
         if (report.Induction is { } induction)
@@ -94,7 +94,7 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
                 inductionText.WriteUndecided(obstacle, claim);
             if (claim.Run is not { IsFromModelCheck: false } run)
                 continue;
-            WriteViolation(run.Model, run.Violation);
+            WriteViolation(run.Violation);
             if (run.ModelText is { } model)
                 inductionText.WriteModel(model);
         }
@@ -130,6 +130,10 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
             var (word, colour) = m.Verdict switch
             {
                 ModelVerdict.Holds => ($"holds in MODEL {m.Name}{NeverFired(m)}", style.Good),
+                ModelVerdict.Violated when m.Violated is { Code: "MOM4009" } v => (
+                    $"evaluation error in {v.Property}",
+                    style.Bad
+                ),
                 ModelVerdict.Violated => ($"{m.Violated?.Property} is violated", style.Bad),
                 _ => ("undecided", (Func<string, string>)style.Doubtful),
             };
@@ -162,9 +166,9 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
     }
 
     /// <summary>A violation and its counterexample.</summary>
-    internal void WriteViolation(string model, Violation v)
+    internal void WriteViolation(Violation v)
     {
-        diagnostics.Write(Findings.Of(model, v).Diagnostic);
+        diagnostics.Write(v.Diagnostic);
         output.WriteLine($"  the run, {Words.Count(v.TraceLength, "step")}:");
         WriteRun(v);
     }

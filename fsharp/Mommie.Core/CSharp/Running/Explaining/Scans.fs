@@ -25,7 +25,8 @@ type Scope =
         Updated: string option
     }
 
-let words (scope: Scope) (e: Expr) : string = Wording.expr scope.Context.Words e
+let words (scope: Scope) (e: Expr) : string =
+    Mommie.Core.Semantics.Show.expr scope.Context.Program e
 
 let private extent (scope: Scope) (e: Expr) : Extent = scope.Extents.Value scope.Locals e
 

@@ -161,19 +161,8 @@ let private publishedForm: P<ExprNode> =
     keyword "PUBLISHED" >>. pattern |>> Published
 
 let private builtins: Map<string, P<ExprNode>> =
-    [
-        "COUNT", Builtin.Count
-        "MIN", Builtin.Min
-        "MAX", Builtin.Max
-        "LEN", Builtin.Len
-        "APPEND", Builtin.Append
-        "DOMAIN", Builtin.Domain
-        "SOME", Builtin.Some
-        "VALUE", Builtin.Value
-        "ORDER", Builtin.Order
-        "HONEST", Builtin.Honest
-        "CORRECT", Builtin.Correct
-    ]
+    Mommie.Core.Syntax.Spelling.reservedBuiltins
+    |> List.map (fun b -> Mommie.Core.Syntax.Spelling.builtinName b, b)
     |> List.map (fun (word, b) -> word, keyword word >>. args |>> fun args -> BuiltinCall(b, args))
     |> Map.ofList
 

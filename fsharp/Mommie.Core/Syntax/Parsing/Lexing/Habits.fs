@@ -68,19 +68,7 @@ let private opening =
         "KNOWN"
         "PUBLISHED"
     ]
-    @ [
-        "COUNT"
-        "MIN"
-        "MAX"
-        "LEN"
-        "APPEND"
-        "DOMAIN"
-        "SOME"
-        "VALUE"
-        "ORDER"
-        "HONEST"
-        "CORRECT"
-    ]
+    @ List.map Mommie.Core.Syntax.Spelling.builtinName Mommie.Core.Syntax.Spelling.reservedBuiltins
     |> List.map kw
     |> Set.ofList
 

@@ -1,0 +1,149 @@
+/// Well-definedness conditions. TLC cannot recover from an error, so it has to test in advance where the reference semantics does recover.
+module internal Mommie.Core.Tla.Definedness
+
+open Mommie.Core.Text
+open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
+open Mommie.Core.Model.Types
+open Mommie.Core.Model.Tree
+
+let private typed (t: Type) (node: ExprNode) : Expr =
+    {
+        Node = node
+        Type = t
+        Span = Span.none
+    }
+
+let private yes: Expr = typed TBool (BoolLiteral true)
+let private no: Expr = typed TBool (BoolLiteral false)
+let private integer (n: int64) : Expr = typed TInt (IntLiteral n)
+let private test (op: BinaryOp) (a: Expr) (b: Expr) : Expr = typed TBool (Binary(op, a, b))
+
+let private count (set: Expr) : Expr =
+    typed TInt (BuiltinCall(Builtin.Count, [ set ]))
+
+let private all (conditions: Expr list) : Expr =
+    match conditions |> List.filter (fun c -> c.Node <> yes.Node) with
+    | [] -> yes
+    | some when some |> List.exists (fun c -> c.Node = no.Node) -> no
+    | some -> List.reduce (test BinaryOp.And) some
+
+/// `around inner`, unless `inner` is TRUE.
+let private within (around: Expr -> ExprNode) (inner: Expr) : Expr =
+    if inner.Node = yes.Node then
+        yes
+    else
+        typed TBool (around inner)
+
+let private implies (condition: Expr) : Expr -> Expr =
+    within (fun inner -> Binary(BinaryOp.Implies, condition, inner))
+
+let private negation (e: Expr) : Expr = typed TBool (Unary(UnaryOp.Not, e))
+
+/// That a map has as many keys as entries.
+let private hasDistinctKeys (e: Expr) : Expr =
+    let entry (key: Expr, value: Expr) : Expr = typed TBottom (Tuple [ key; value ])
+
+    let sameCount (keys: ExprNode) (entries: ExprNode) : Expr =
+        test BinaryOp.Equal (count (typed (TSet TBottom) keys)) (count (typed (TSet TBottom) entries))
+
+    match e.Node with
+    | MapLiteral pairs -> sameCount (SetLiteral(List.map fst pairs)) (SetLiteral(List.map entry pairs))
+    | MapComprehension(key, value, qs) ->
+        sameCount (SetComprehension(key, qs)) (SetComprehension(entry (key, value), qs))
+    | _ -> no
+
+let private hasOneCandidate (e: Expr) : Expr =
+    match e.Node with
+    | Choose(g, body) ->
+        let candidates =
+            SetComprehension(typed g.Binder.Type (Local g.Binder.Name), [ Generate g; Condition body ])
+
+        test BinaryOp.Equal (count (typed g.Source.Type candidates)) (integer 1L)
+    | _ -> no
+
+/// That the node, whose parts are defined, does not fail in this way.
+let private excludes (e: Expr) (kind: ErrorKind) : Expr =
+    let operand (index: int) : Expr = (Walk.children e)[index]
+
+    match kind with
+    | ErrorKind.DivisionByZero -> test BinaryOp.NotEqual (operand 1) (integer 0L)
+    | ErrorKind.MissingKey
+    | ErrorKind.IndexOutOfRange ->
+        test BinaryOp.In (operand 1) (typed (TSet TBottom) (BuiltinCall(Builtin.Domain, [ operand 0 ])))
+    | ErrorKind.ValueOfNil -> test BinaryOp.NotEqual (operand 0) (typed TBottom Nil)
+    | ErrorKind.EmptyExtremum -> test BinaryOp.NotEqual (operand 0) (typed TBottom (SetLiteral []))
+    | ErrorKind.DuplicateKey -> hasDistinctKeys e
+    | ErrorKind.ChooseNotUnique -> hasOneCandidate e
+    // TLC does not raise these: see `Evaluated.mayFail`.
+    | ErrorKind.Overflow
+    | ErrorKind.RangeTooLarge
+    | ErrorKind.UnrecordedResult
+    | ErrorKind.InvalidModel
+    | ErrorKind.Misplaced -> yes
+    // No condition is known.
+    | ErrorKind.EmptyQuorum
+    | ErrorKind.NoSuchVariable
+    | ErrorKind.OutsideUniverse
+    | ErrorKind.EmptyUniverse
+    | ErrorKind.OrderDependence
+    | ErrorKind.RetiredStatement -> no
+
+/// A condition that is always defined, and true only if the expression is defined. It may be false although the expression is: for a call of an
+/// EXTERN, a pattern, or a quantifier that stops before an undefined case.
+let rec private condition (program: Program) (e: Expr) : Expr =
+    if not (Evaluated.mayFail program e) then
+        yes
+    elif not (Failures.patternsOf e).IsEmpty then
+        no
+    else
+        all (ofParts program e :: List.map (excludes e) (Failures.ofNode e))
+
+and private ofParts (program: Program) (e: Expr) : Expr =
+    let go = condition program
+
+    match e.Node with
+    | Binary((BinaryOp.And | BinaryOp.Implies), a, b) -> all [ go a; implies a (go b) ]
+    | Binary(BinaryOp.Or, a, b) -> all [ go a; implies (negation a) (go b) ]
+    | IfThenElse(c, a, b) -> all [ go c; implies c (go a); implies (negation c) (go b) ]
+    | Let(b, value, body) -> all [ go value; go body |> within (fun inner -> Let(b, value, inner)) ]
+    | Quantified(_, generators, body) -> ofQualified program (List.map Generate generators) [ body ]
+    | Choose(g, body) -> ofQualified program [ Generate g ] [ body ]
+    | SetComprehension(item, qualifiers) -> ofQualified program qualifiers [ item ]
+    | MapComprehension(key, value, qualifiers) -> ofQualified program qualifiers [ key; value ]
+    // The other forms bind no name and evaluate all their parts.
+    | _ ->
+        let parts = Walk.children e
+
+        all (
+            List.map go parts
+            @ (Failures.callee program e |> Option.toList |> List.map (ofBody program parts))
+        )
+
+and private ofQualified (program: Program) (qualifiers: Qualifier list) (heads: Expr list) : Expr =
+    match qualifiers with
+    | [] -> all (List.map (condition program) heads)
+    | Generate g :: rest ->
+        let each =
+            ofQualified program rest heads
+            |> within (fun inner -> Quantified(Quantifier.Forall, [ g ], inner))
+
+        all [ condition program g.Source; each ]
+    | Condition c :: rest -> all [ condition program c; implies c (ofQualified program rest heads) ]
+    | (FromKnown _ | FromPublished _) :: _ -> no
+
+/// The body is renamed, since its names may occur at the call too.
+and private ofBody (program: Program) (args: Expr list) (f: Function) : Expr =
+    let rules = Rewrite.renaming (fun name -> $"{name} of {f.Name}")
+
+    condition program (Rewrite.expr rules f.Body)
+    |> List.foldBack2 (fun p arg -> within (fun inner -> Let(Rewrite.binder rules p, arg, inner))) f.Parameters args
+
+/// A weaker condition that cannot fail: true if the given one is true or undefined. None if only TRUE is known to be one.
+let unlessFalse (program: Program) (e: Expr) : Expr option =
+    let isDefined = condition program e
+
+    if isDefined.Node = no.Node then
+        None
+    else
+        Some(implies isDefined e)
