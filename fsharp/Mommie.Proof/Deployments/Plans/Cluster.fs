@@ -192,17 +192,6 @@ let find (program: Program) (deployment: Deployment) (sizes: Map<string, int>) :
     let names = Names(program, deployment)
     let membersWith = members program deployment names
 
-    let holds added conditions =
-        match
-            Given.start
-                { program with
-                    Assumptions = conditions
-                }
-                (given deployment (membersWith added))
-        with
-        | Ok started -> Start.assumptions started |> List.isEmpty
-        | Error _ -> false
-
     // Smallest total first.
     let search (roots: Set<string>, conditions: Expr list) : Result<Map<string, int>, Diagnostic> =
         let roles =
@@ -225,17 +214,31 @@ let find (program: Program) (deployment: Deployment) (sizes: Map<string, int>) :
                 | Some wanted -> size = wanted
                 | None -> size >= 1)
 
-        let found =
-            seq { 0 .. (if roles.IsEmpty then 0 else mostAdded) }
-            |> Seq.collect (shares roles)
-            |> Seq.truncate (mostTried * 10)
-            |> Seq.map Map.ofList
-            |> Seq.filter fits
-            |> Seq.truncate mostTried
-            |> Seq.tryFind (fun added -> conditions.IsEmpty || holds added conditions)
+        let unknown: RoleSizes.Unknown =
+            {
+                Names = roots
+                Candidates =
+                    fun _ _ ->
+                        seq { 0 .. (if roles.IsEmpty then 0 else mostAdded) }
+                        |> Seq.collect (shares roles)
+                        |> Seq.truncate (mostTried * 10)
+                        |> Seq.map Map.ofList
+                        |> Seq.filter fits
+                        |> Seq.map RoleSizes.adding
+                Most = None
+            }
 
-        match found with
-        | Some added -> Ok added
+        let tested: RoleSizes.Condition list =
+            [ for e in conditions -> { Expr = e; Needs = roots } ]
+
+        let search =
+            RoleSizes.Search(program, (fun choice -> given deployment (membersWith choice.Added)), mostTried)
+
+        match
+            search.Solutions(tested, [ unknown ], RoleSizes.adding Map.empty, Set.empty)
+            |> Seq.tryHead
+        with
+        | Some choice -> Ok choice.Added
         | None -> Error(notFound program sizes roles conditions)
 
     let found = groups program |> List.map search

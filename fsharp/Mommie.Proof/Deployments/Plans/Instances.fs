@@ -8,6 +8,7 @@ open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Proof.Deployment
+open Mommie.Proof.RoleSizes
 
 /// So many members belong to all of these SUBSET roles at once.
 type Overlap = { Between: string list; Shared: int }
@@ -40,26 +41,9 @@ let private mostShared: int = 4
 let private mostOverlaps: int = 32
 
 /// What is chosen, in this order.
-type private Unknown =
+type private Open =
     | OpenConstant of Constant
     | SizeOf of Role
-
-/// A conjunct of an ASSUME with what its value depends on.
-type private Condition =
-    {
-        Expr: Expr
-        Constants: Set<string>
-        Roles: Set<string>
-    }
-
-/// What is chosen so far: constants, and how many members are added to those named of each role.
-type private Choice =
-    {
-        Values: (string * Expr) list
-        Added: Map<string, int>
-        /// the largest integer that nothing but the search says
-        Largest: int64
-    }
 
 let private expr t node : Expr =
     {
@@ -81,7 +65,7 @@ let private prefixes (t: Type) (members: string list) : Expr list =
             |> expr t
     ]
 
-type private Search(program: Program, deployment: Deployment, overlap: Overlap option) =
+type private Finder(program: Program, deployment: Deployment, overlap: Overlap option) =
     let names = Cluster.Names(program, deployment)
     let root = Cluster.root program
 
@@ -94,13 +78,12 @@ type private Search(program: Program, deployment: Deployment, overlap: Overlap o
         |> List.filter (fun r -> roots.Contains(root r))
         |> Set.ofList
 
-    let condition (e: Expr) =
+    let condition (e: Expr) : Condition =
         let constants, roles = Constants.needs program e
 
         {
             Expr = e
-            Constants = constants
-            Roles = family roles
+            Needs = constants + family roles
         }
 
     let conditions = Assumptions.conjuncts program |> List.map condition
@@ -109,10 +92,8 @@ type private Search(program: Program, deployment: Deployment, overlap: Overlap o
 
     // The numbers of faults matter, too: where nobody may fail, nobody does.
     let asked =
-        (conditions |> List.map _.Constants)
-        @ (program.Faults
-           |> List.choose _.AtMost
-           |> List.map (fun e -> (condition e).Constants))
+        conditions @ (program.Faults |> List.choose _.AtMost |> List.map condition)
+        |> List.map _.Needs
         |> Set.unionMany
 
     let openConstants =
@@ -126,7 +107,8 @@ type private Search(program: Program, deployment: Deployment, overlap: Overlap o
         | TEnum _ -> true
         | _ -> false
 
-    let counted = conditions |> List.map _.Roles |> Set.unionMany
+    let needed = conditions |> List.map _.Needs |> Set.unionMany
+    let counted = Set.intersect needed (program.Roles |> List.map _.Name |> Set.ofList)
 
     let rec depth (r: Role) =
         match
@@ -161,33 +143,20 @@ type private Search(program: Program, deployment: Deployment, overlap: Overlap o
                 else
                     role, members)
 
-    let start (choice: Choice) (assumptions: Expr list) =
+    let given (choice: Choice) : Given.Given =
         let given = Cluster.given deployment (membersOf choice)
 
-        Given.start
-            { program with
-                Assumptions = assumptions
-            }
-            { given with
-                Constants = given.Constants @ choice.Values
-            }
+        { given with
+            Constants = given.Constants @ choice.Values
+        }
 
-    let mutable tried = 0
-
-    let holds (choice: Choice) (due: Condition list) =
-        tried <- tried + 1
-
-        match start choice (due |> List.map _.Expr) with
-        | Ok started -> Start.assumptions started |> List.isEmpty
-        | Error _ -> false
+    let search = Search(program, given, mostTried)
 
     // `x == e` says what x is once e is known.
     let solved (choice: Choice) (assigned: Set<string>) (isIt: Expr -> bool) : int64 option =
         let known (e: Expr) =
-            let c = condition e
-
-            if Set.isSubset c.Constants assigned && Set.isSubset c.Roles assigned then
-                match start choice [] with
+            if (condition e).Needs.IsSubsetOf assigned then
+                match search.Start(choice, []) with
                 | Ok started -> Given.number started e
                 | Error _ -> None
             else
@@ -206,7 +175,7 @@ type private Search(program: Program, deployment: Deployment, overlap: Overlap o
         |> Option.map (fun (_, ms) -> List.length ms)
         |> Option.defaultValue 0
 
-    let candidates (level: int64) (choice: Choice) (assigned: Set<string>) (u: Unknown) : Choice seq =
+    let candidates (level: int64) (choice: Choice) (assigned: Set<string>) (u: Open) : Choice seq =
         let set (c: Constant) value =
             { choice with
                 Values = choice.Values @ [ c.Name, value ]
@@ -274,46 +243,17 @@ type private Search(program: Program, deployment: Deployment, overlap: Overlap o
                 let few = max 0 (4 - alone)
                 Seq.append [ few .. few + 4 ] [ few - 1 .. -1 .. 0 ] |> Seq.map add
 
-    let name u =
-        match u with
-        | OpenConstant c -> c.Name
-        | SizeOf r -> r.Name
+    let unknown (level: int64) (u: Open) : Unknown =
+        let name, isNumber =
+            match u with
+            | OpenConstant c -> c.Name, isPlain c
+            | SizeOf r -> r.Name, true
 
-    let isNumber u =
-        match u with
-        | OpenConstant c -> isPlain c
-        | SizeOf _ -> true
-
-    // Clusters in which the largest free number is `level`: those of smaller ones have been looked at.
-    let rec go (level: int64) (choice: Choice) (assigned: Set<string>) (unknowns: Unknown list) : Choice seq =
-        match unknowns with
-        | [] ->
-            if choice.Largest = level then
-                Seq.singleton choice
-            else
-                Seq.empty
-        | u :: rest ->
-            let now = assigned.Add(name u)
-
-            let due =
-                conditions
-                |> List.filter (fun c ->
-                    let needs = Set.union c.Constants c.Roles
-                    needs.Contains(name u) && Set.isSubset needs now)
-
-            let clusters =
-                candidates level choice assigned u
-                |> Seq.takeWhile (fun _ -> tried < mostTried)
-                |> Seq.collect (fun next ->
-                    if due.IsEmpty || holds next due then
-                        go level next now rest
-                    else
-                        Seq.empty)
-
-            if isNumber u then
-                clusters
-            else
-                Seq.truncate mostAlike clusters
+        {
+            Names = Set.singleton name
+            Candidates = fun choice assigned -> candidates level choice assigned u
+            Most = if isNumber then None else Some mostAlike
+        }
 
     /// The clusters found, the smallest numbers first.
     member _.Found: Instance list =
@@ -327,16 +267,9 @@ type private Search(program: Program, deployment: Deployment, overlap: Overlap o
         let reachable =
             Set.unionMany [ bound; openConstants |> List.map _.Name |> Set.ofList ]
 
-        if conditions |> List.exists (fun c -> not (Set.isSubset c.Constants reachable)) then
+        if not (needed.IsSubsetOf(reachable + counted)) then
             []
         else
-            let nothing =
-                {
-                    Values = []
-                    Added = free
-                    Largest = 0L
-                }
-
             let levels =
                 if openConstants |> List.exists (fun c -> c.Type = TInt) then
                     [ 0L .. largest ]
@@ -344,19 +277,19 @@ type private Search(program: Program, deployment: Deployment, overlap: Overlap o
                     [ 0L ]
 
             levels
-            |> Seq.collect (fun level -> go level nothing bound unknowns)
+            // Clusters whose largest free number is smaller have been found at an earlier level.
+            |> Seq.collect (fun level ->
+                search.Solutions(conditions, List.map (unknown level) unknowns, adding free, bound)
+                |> Seq.filter (fun choice -> choice.Largest = level))
             |> Seq.choose (fun choice ->
-                match start choice program.Assumptions with
-                | Ok started when Start.assumptions started |> List.isEmpty ->
-                    Some
-                        {
-                            Members = membersOf choice
-                            Chosen = choice.Values
-                            Started = started
-                            Overlap = overlap
-                        }
-                | Ok _
-                | Error _ -> None)
+                search.Satisfying(choice, program.Assumptions)
+                |> Option.map (fun started ->
+                    {
+                        Members = membersOf choice
+                        Chosen = choice.Values
+                        Started = started
+                        Overlap = overlap
+                    }))
             |> Seq.truncate most
             |> List.ofSeq
 
@@ -396,4 +329,4 @@ let private overlaps (program: Program) : Overlap list =
 /// Clusters at which every ASSUME is true, those without overlap and the smallest numbers first; none where none was found.
 let find (program: Program) (deployment: Deployment) : Instance list =
     None :: List.map Some (overlaps program)
-    |> List.collect (fun overlap -> Search(program, deployment, overlap).Found)
+    |> List.collect (fun overlap -> Finder(program, deployment, overlap).Found)
