@@ -2,9 +2,11 @@
 module internal Mommie.Soundness.Tests.Campaign
 
 open System
-open System.Collections.Generic
+open System.Collections.Concurrent
 open System.Diagnostics
 open System.IO
+open System.Threading.Tasks
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Testing.Random
 open Mommie.Testing.Random.Constructs
@@ -13,7 +15,7 @@ open Mommie.Soundness.Tests.Oracles.Subject
 /// Counts by key.
 [<Sealed>]
 type Tally<'key when 'key: equality and 'key: not null>() =
-    let counts = Dictionary<'key, int>(HashIdentity.Structural)
+    let counts = ConcurrentDictionary<'key, int>(HashIdentity.Structural)
 
     /// The count of a key.
     member _.Item
@@ -23,7 +25,8 @@ type Tally<'key when 'key: equality and 'key: not null>() =
             | _ -> 0
 
     /// Adds to it.
-    member this.Add(key: 'key, amount: int) : unit = counts[key] <- this[key] + amount
+    member _.Add(key: 'key, amount: int) : unit =
+        counts.AddOrUpdate(key, amount, (fun _ count -> count + amount)) |> ignore
 
     /// All keys with their counts.
     member _.All: ('key * int) list = [ for pair in counts -> pair.Key, pair.Value ]
@@ -38,14 +41,15 @@ type Report =
         /// in how many compared programs each pair was evaluated
         Pairs: Tally<Construct * Position>
         /// the disagreements, each with its shrunk program
-        Findings: List<string>
+        Findings: ConcurrentQueue<string>
     }
 
 /// The test runner holds back `Console.Error` until a test ends, and a campaign runs for long.
 let private errors: TextWriter =
-    new StreamWriter(Console.OpenStandardError(), AutoFlush = true)
+    TextWriter.Synchronized(new StreamWriter(Console.OpenStandardError(), AutoFlush = true))
 
-let private say (format: Printf.TextWriterFormat<'a>) : 'a = fprintfn errors format
+let private say (format: Printf.StringFormat<'a, unit>) : 'a =
+    Printf.ksprintf (fun (line: string) -> errors.WriteLine line) format
 
 /// So many disagreements of each oracle are shrunk, which takes seconds each.
 let private mostShrunk: int =
@@ -97,12 +101,16 @@ let private record
         describe seed name (report.Comparisons[name, "differ"] <= mostShrunk) difference program
 
     say "%s" finding
-    report.Findings.Add finding
+    report.Findings.Enqueue finding
 
 let private differenceOf (oracle: Oracle) (program: Program) : string option =
     match subjectOf program |> Result.map (Option.map (outcomeOf oracle)) with
     | Ok(Some(Outcome.Differs difference)) -> Some difference
     | _ -> None
+
+/// The key under which programs with this kind of error, or a failed ASSERT, are counted.
+let failingWith (cause: ErrorKind option) : string =
+    "with " + (cause |> Option.fold (fun _ kind -> string kind) "a failed ASSERT")
 
 let private examine (report: Report) (oracles: Oracle list) (seed: int) (subject: Subject) : unit =
     let differs (oracle: Oracle) : bool =
@@ -128,10 +136,9 @@ let private examine (report: Report) (oracles: Oracle list) (seed: int) (subject
     report.Programs.Add("compared", 1)
 
     report.Programs.Add(
-        (if subject.Space.Ending.IsFailed then
-             "with an error"
-         else
-             "with claims"),
+        (match subject.Space.Ending with
+         | Exploration.Ending.Failed failure -> failingWith failure.Cause
+         | _ -> "with claims"),
         1
     )
 
@@ -144,34 +151,45 @@ let private examine (report: Report) (oracles: Oracle list) (seed: int) (subject
     for pair in Coverage.pairsOf subject.Recorder subject.Program do
         report.Pairs.Add(pair, 1)
 
-/// Compares the programs of the seeds, until so many were small enough.
-let run (oracles: Oracle list) (seeds: int seq) (count: int) : Report =
-    let report =
-        {
-            Programs = Tally()
-            Comparisons = Tally()
-            Pairs = Tally()
-            Findings = List()
-        }
-
+let private attempt (report: Report) (oracles: Oracle list) (seed: int) : unit =
     let crash (program: Program) : string option =
         match subjectOf program with
         | Error error -> Some error
         | Ok _ -> None
 
-    for seed in seeds |> Seq.takeWhile (fun _ -> report.Programs["compared"] < count) do
-        report.Programs.Add("generated", 1)
+    report.Programs.Add("generated", 1)
 
-        if report.Programs["generated"] % 2_000 = 0 then
-            say "seed %d: %d of %d programs compared" seed report.Programs["compared"] count
+    match Programs.typed (Programs.generate seed) with
+    | Error error -> report.Programs.Add("ill-typed: " + error.Split(' ')[0], 1)
+    | Ok program ->
+        match subjectOf program with
+        | Ok(Some subject) -> examine report oracles seed subject
+        | Ok None -> report.Programs.Add("too large", 1)
+        | Error _ -> record report seed "the reference semantics" crash program
 
-        match Programs.typed (Programs.generate seed) with
-        | Error error -> report.Programs.Add("ill-typed: " + error.Split(' ')[0], 1)
-        | Ok program ->
-            match subjectOf program with
-            | Ok(Some subject) -> examine report oracles seed subject
-            | Ok None -> report.Programs.Add("too large", 1)
-            | Error _ -> record report seed "the reference semantics" crash program
+/// Compares `count` programs, from the seed `first` on. Which ones does not depend on the number of workers.
+let run (oracles: Oracle list) (workers: int) (first: int) (count: int) : Report =
+    let report =
+        {
+            Programs = Tally()
+            Comparisons = Tally()
+            Pairs = Tally()
+            Findings = ConcurrentQueue()
+        }
+
+    while report.Programs["compared"] < count do
+        let from = first + report.Programs["generated"]
+        let seeds = [| from .. from + min 2_000 (count - report.Programs["compared"]) - 1 |]
+
+        Parallel.ForEach(
+            Partitioner.Create(Seq.ofArray seeds, EnumerablePartitionerOptions.NoBuffering),
+            ParallelOptions(MaxDegreeOfParallelism = workers),
+            attempt report oracles
+        )
+        |> ignore
+
+        if seeds.Length > 500 then
+            say "up to seed %d: %d of %d programs compared" (Array.last seeds) report.Programs["compared"] count
 
     report
 

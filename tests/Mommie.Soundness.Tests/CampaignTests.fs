@@ -3,6 +3,7 @@ module Mommie.Soundness.Tests.CampaignTests
 
 open System
 open Expecto
+open Mommie.Core.Model
 open Mommie.Proof
 open Mommie.Checking.Tlc
 open Mommie.Testing
@@ -20,16 +21,20 @@ let private chosen: (int * int) option =
 /// Each pair of construct and position must be evaluated in one of so many programs.
 let private programsPerPair: int = 2_500
 
-let private agree (oracles: Subject.Oracle list) (size: int) : unit =
+let private agree (oracles: Subject.Oracle list) (workers: int) (size: int) : unit =
     let first, count = defaultArg chosen (1, size)
     let least = count / programsPerPair
-    let report = Campaign.run oracles (Seq.initInfinite ((+) first)) count
+    let report = Campaign.run oracles workers first count
     Campaign.print least report
     Expect.isEmpty (String.concat "\n" (Seq.truncate 3 report.Findings)) "disagreements"
     Expect.isLessThan report.Programs["generated"] (10 + 2 * count) "most programs type-check and are small"
 
     if chosen.IsNone then
         Expect.isEmpty (Campaign.uncovered least report) "pairs that were evaluated too seldom"
+
+        for kind in Random.Constructs.every<ErrorKind>() do
+            if least > 0 && Random.Constructs.isGenerated kind then
+                Expect.isGreaterThan report.Programs[Campaign.failingWith (Some kind)] 0 $"programs with {kind}"
 
         for oracle in oracles do
             Expect.isGreaterThan report.Comparisons[oracle.Name, "agree"] 0 $"{oracle.Name} compared something"
@@ -40,18 +45,18 @@ let tests: Test =
         "generated programs"
         [
             test "reductions, limits and rewrites keep every verdict" {
-                agree (Safety.oracles @ Liveness.oracles) (Tier.pick 400 50_000)
+                agree (Safety.oracles @ Liveness.oracles) Environment.ProcessorCount (Tier.pick 400 50_000)
             }
             test "TLC gives the same verdicts and states" {
                 match Tools.find None with
                 | Error diagnostics -> skiptest ("TLC is not here: " + diagnostics.Head.Message)
                 | Ok tools ->
                     use jvm = new ResidentTlc.Jvm(tools)
-                    agree (Tlc.oracles jvm) (Tier.pick 12 2_400)
+                    agree (Tlc.oracles jvm) 1 (Tier.pick 12 2_400)
             }
             test "prove proves nothing that the checker refutes" {
                 match Solver.find Solver.InProcess with
                 | Error reason -> skiptest reason
-                | Ok solver -> agree [ Prover.oracle solver ] (Tier.pick 20 2_000)
+                | Ok solver -> agree [ Prover.oracle solver ] 1 (Tier.pick 20 2_000)
             }
         ]

@@ -107,7 +107,10 @@ type private Collector(recorder: Recorder) =
         | PublishStatement p ->
             at Position.Publish
             Option.iter (this.Pattern(Position.Until :: within)) p.Until
-            List.iter (this.Pattern(Position.Citing :: within)) (Walk.citedPatterns p)
+
+            for generators, cited in List.map Walk.flatten p.Citing do
+                generators |> List.iter (_.Source >> this.Expr(Position.Citing :: within))
+                this.Pattern (Position.Citing :: within) cited
         | Retire p -> this.Pattern (Position.Retire :: within) p
 
     member this.Transition(t: Transition) : unit =

@@ -79,6 +79,19 @@ exception private Ended of Ending
 /// Matches and lies that may be tried, and successors that may be made, for each state of the limit.
 let private workPerState: int64 = 40L
 
+/// Whether a firing can take in so many lies that trying every subset of them takes long, in any search.
+let private hasLargeIntake (started: Start.Started) : bool =
+    let lies (node: Plan.NodePlan) (record: string) : int =
+        max 2 (Universe.inputs started.World (Mommie.Core.Model.Types.TRecord record)).Length
+        * node.LieForms[record].Length
+
+    started.World.Plan.Byzantine
+    && started.World.Plan.Nodes
+       |> List.exists (fun node ->
+           node.InitIntake
+           :: List.map (fun (t: Plan.TransitionPlan) -> t.Intake) node.Transitions
+           |> List.exists (fun records -> Seq.sumBy (lies node) records > 8))
+
 let private search (limit: int) (started: Start.Started) (placements: (Value * Value) list) : Space =
     let world = started.World
     let machine = Machine started
@@ -141,7 +154,7 @@ let private search (limit: int) (started: Start.Started) (placements: (Value * V
         IsCut = isCut.Value
     }
 
-/// Searches up to `limit` states of the program's MODEL. None if the MODEL is ill-formed.
+/// Searches up to `limit` states of the program's MODEL. None if the MODEL is ill-formed, or plainly too large.
 let explore (observe: Expr -> (Value -> unit) option) (limit: int) (plan: Plan.Plan) : Space option =
     try
         match
@@ -150,7 +163,7 @@ let explore (observe: Expr -> (Value -> unit) option) (limit: int) (plan: Plan.P
              else
                  Error [])
         with
-        | Ok started when (Start.assumptions started).IsEmpty ->
+        | Ok started when (Start.assumptions started).IsEmpty && not (hasLargeIntake started) ->
             Start.placements started |> Result.toOption |> Option.map (search limit started)
         | _ -> None
     with

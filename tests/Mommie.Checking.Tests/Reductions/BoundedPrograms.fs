@@ -395,45 +395,4 @@ let tests =
 
                 Expect.isGreaterThan (outcomes |> List.sumBy _.Decided) outcomes.Length "comparisons are decided"
             }
-
-            test "the same can be reached, whatever reductions are on" {
-                let seeds = [ 1 .. Tier.pick 6 2_000 ]
-
-                let wrong = ResizeArray<string>()
-
-                let outcomes =
-                    seeds
-                    |> List.map (fun seed ->
-                        let text = BoundedGenerator.generate seed
-                        let outcome = compareOne seed text
-
-                        if not outcome.Different.IsEmpty then
-                            let told =
-                                sprintf "seed %d: %s\n%s" seed (String.concat "\n" outcome.Different) text
-
-                            eprintfn "%s" told
-                            wrong.Add told
-
-                        outcome)
-
-                let small = outcomes |> List.filter _.Small
-                let violated = small |> List.filter _.Violated |> List.length
-
-                eprintfn
-                    "%d programs, %d small, %d of them violated, %d of %d transitions fire, %d comparisons"
-                    seeds.Length
-                    small.Length
-                    violated
-                    (small |> List.sumBy _.Firing)
-                    (small |> List.sumBy _.Transitions)
-                    (small |> List.sumBy _.Decided)
-
-                if wrong.Count > 0 then
-                    failtestf "%d programs differ:\n%s" wrong.Count (String.concat "\n" (Seq.truncate 3 wrong))
-
-                if seeds.Length >= 40 then
-                    Expect.isGreaterThan (2 * small.Length) seeds.Length "most are small"
-                    Expect.isGreaterThan violated 0 "some are violated"
-                    Expect.isLessThan violated small.Length "some hold"
-            }
         ]

@@ -248,22 +248,6 @@ let check suite name limit (options: Invocation.TlcOptions) (emitted: Emit.Model
     | None -> stopped.Value, true
     | Some(exit, lines) -> concluded emitted (Some exit) lines, false
 
-/// The answer that the cache has for a key, or else that of `run`.
-let private cached (key: string) (run: unit -> (int * string list) option) : (int * string list) option =
-    let stopped = "stopped"
-
-    match TlcCache.find key with
-    | Some(first :: lines) when first <> stopped -> Some(int first, lines)
-    | Some _ -> None
-    | None ->
-        let answer = run ()
-
-        match answer with
-        | Some(exit, lines) -> TlcCache.save key (string exit :: lines)
-        | None -> TlcCache.save key [ stopped ]
-
-        answer
-
 /// TLC's result from a resident JVM; None if it needs more CPU time than the limit.
 let checkIn
     (jvm: ResidentTlc.Jvm)
@@ -276,10 +260,5 @@ let checkIn
         |> List.skipWhile ((<>) "tlc2.TLC")
         |> List.tail
 
-    let key =
-        hash ([ string version.Value; string limit ] @ arguments @ uncommented emitted)
-
-    cached key (fun () ->
-        jvm.Run(limit, emitted.Files, arguments)
-        |> Option.map (fun (exit, lines) -> exit, telling lines))
+    jvm.Run(limit, emitted.Files, arguments)
     |> Option.map (fun (exit, lines) -> concluded emitted (Some exit) lines)

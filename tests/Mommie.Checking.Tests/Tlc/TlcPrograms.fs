@@ -93,8 +93,6 @@ type Corpus =
     {
         /// the program of a seed, if it is of a suitable size
         Sample: int -> Drawn option
-        /// whether a place takes a program with this state space
-        IsWanted: int -> Reference.Space -> bool
         Features: (string * Generator.Feature) list
     }
 
@@ -102,61 +100,27 @@ type Corpus =
 let seedsOf (place: int) : int seq =
     Seq.initInfinite (fun attempt -> 1_000 * place + attempt)
 
-/// The program at a place: the first of its seeds that is wanted.
-let private draw (corpus: Corpus) (place: int) : Drawn =
-    seedsOf place
-    |> Seq.choose corpus.Sample
-    |> Seq.find (fun drawn -> corpus.IsWanted place drawn.Space)
-
-let private any (_: int) (_: Reference.Space) : bool = true
+/// The program at a place: the first of its seeds that is of a suitable size.
+let private draw (corpus: Corpus) (place: int) : Drawn = Seq.pick corpus.Sample (seedsOf place)
 
 /// Everything that decides the state space, together.
 let whole: Corpus =
     {
         Sample = sample taken Generator.generate 8
-        IsWanted = any
         Features = Generator.features
-    }
-
-/// In a third of the programs something may have no value and always has one; in a third a shortest run ends at an ASSERT that fails, in a third where
-/// something has no value.
-let failing: Corpus =
-    let wanted place (space: Reference.Space) =
-        let ends kind =
-            space.First |> Set.exists (fun (k, _) -> k = kind)
-
-        match place % 3 with
-        | 0 -> not space.Failed
-        | 1 -> ends ViolationKind.Assertion
-        | _ -> ends ViolationKind.Evaluation
-
-    {
-        Sample = sample taken FailingGenerator.generate 6
-        IsWanted = wanted
-        Features = FailingGenerator.features
     }
 
 /// Strings, names and constants as people write them.
 let named: Corpus =
     {
         Sample = sample taken NamedGenerator.generate 8
-        IsWanted = any
         Features = NamedGenerator.features
-    }
-
-/// What liars, inputs and EXTERNs say has to be bounded. TLC does not look whether a promise of RETIRE is broken, which is an expression without value here.
-let bounded: Corpus =
-    {
-        Sample = sample (fun _ program -> BoundedPrograms.intake program) BoundedGenerator.generate 8
-        IsWanted = fun _ space -> not space.Failed
-        Features = BoundedGenerator.features
     }
 
 /// EVERY, ordered loops and the functions on sequences and maps.
 let services: Corpus =
     {
         Sample = sample taken ServiceGenerator.generate 8
-        IsWanted = any
         Features = ServiceGenerator.features
     }
 
@@ -164,7 +128,6 @@ let services: Corpus =
 let lying: Corpus =
     {
         Sample = sample (fun _ _ -> 0) LyingGenerator.generate 0
-        IsWanted = any
         Features = []
     }
 
@@ -338,15 +301,8 @@ let tests =
         "random programs and TLC"
         [
             test "the corpus contains everything that decides the state space" { contains whole [ 1..200 ] }
-            test "the failing corpus contains everything that may have no value" { contains failing [ 1..100 ] }
 
             test "the corpus of names contains what people write" { contains named [ 1..200 ] }
-
-            test "the corpus of bounded programs contains what has to be bounded" { contains bounded [ 1..200 ] }
-
-            test "they agree on what liars, inputs and EXTERNs say within bounds" {
-                compare bounded "bounded" (Tier.pick 6 60) |> ignore
-            }
 
             test "the corpus of services contains what they use" { contains services [ 1..200 ] }
 
@@ -368,6 +324,4 @@ let tests =
             test "they agree on lies that are built field by field" {
                 compare lying "lying" (Tier.pick 12 500) |> ignore
             }
-
-            test "they agree where something has no value" { compare failing "failing" (Tier.pick 6 600) |> ignore }
         ]

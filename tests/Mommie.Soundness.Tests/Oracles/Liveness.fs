@@ -132,7 +132,7 @@ let private afterRewrite (rewrite: Rewrites.Rewrite) (subject: Subject) (answer:
 /// The oracles that every program with a temporal property goes through.
 let oracles: Oracle list =
     [
-        yield 1, "deliver off", against (without [ Reduction.Deliver ])
+        yield 2, "deliver off", against (without [ Reduction.Deliver ])
         yield 3, "refraction off", against (without [ Reduction.Refraction ])
         yield 3, "all off", against (without (Set.toList allReductions))
         yield 1, "the coarse machine", against coarse

@@ -36,6 +36,8 @@ let private check (reductions: Set<Reduction>) (limit: int) (program: Program) :
         { defaults with
             Reductions = reductions
             MaxStates = Some limit
+            // Advice takes longer than most searches, so only one configuration asks for it.
+            SafetyOnly = reductions <> stateReductions
             Memory = Some(1L <<< 30)
         }
         program
@@ -46,7 +48,7 @@ let private check (reductions: Set<Reduction>) (limit: int) (program: Program) :
 /// The engine's verdicts on the claims, or on the error.
 let private verdicts (reductions: Set<Reduction>) (claims: CloseCalls.Claim list) (subject: Subject) : Outcome =
     if subject.Space.Ending.IsFailed then
-        expect "the error" false (check reductions variantStates subject.Program).Verdict
+        expect "the error" false (check reductions subjectStates subject.Program).Verdict
     else
         claims
         |> List.map (fun claim ->
@@ -129,14 +131,19 @@ let private afterRewrite (rewrite: Rewrites.Rewrite) (subject: Subject) : Outcom
         | Rewrites.Effect.Narrower -> isIncluded after before)
     |> Option.defaultValue Outcome.Skipped
 
-/// The oracles that every program goes through.
+/// The verdicts with all reductions on already test those of the search.
+let private period (reduction: Reduction) : int =
+    if reduction.IsRefraction then 2
+    elif stateReductions.Contains reduction then 1
+    else 4
+
+/// The oracles for every program.
 let oracles: Oracle list =
     [
         yield oracle 1 "engine: states" counts
         yield oracle 1 "engine: verdicts" (fun subject -> verdicts allReductions subject.Claims subject)
         yield oracle 8 "a limit" limited
-        for reduction, name in reductionNames ->
-            oracle (if stateReductions.Contains reduction then 1 else 4) $"{name} off" (without (set [ reduction ]))
+        for reduction, name in reductionNames -> oracle (period reduction) $"{name} off" (without (set [ reduction ]))
         yield oracle 2 "all off" (without allReductions)
         for rewrite in Rewrites.all -> oracle rewrite.Period rewrite.Name (afterRewrite rewrite)
     ]

@@ -2,6 +2,7 @@
 module internal Mommie.Soundness.Tests.Oracles.Tlc
 
 open System
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Tla
@@ -53,8 +54,12 @@ let private safety (jvm: ResidentTlc.Jvm) (subject: Subject) : Outcome =
         subject.Program.Properties |> List.filter _.IsInvariant |> List.map _.Name
 
     match subject.Space.Ending, subject.Claims with
-    | Exploration.Ending.Failed failure, _ when failure.Message.Contains "retired" ->
+    | Exploration.Ending.Failed failure, _ when failure.Cause = Some ErrorKind.RetiredStatement ->
         Outcome.Excused "only verify checks RETIRE"
+    | Exploration.Ending.Failed {
+                                    Cause = Some(ErrorKind.Overflow | ErrorKind.RangeTooLarge)
+                                },
+      _ -> Outcome.Excused "TLC has other limits on integers"
     | Exploration.Ending.Failed _, _ ->
         let program =
             { subject.Program with

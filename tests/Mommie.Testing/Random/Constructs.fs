@@ -6,6 +6,7 @@ module Mommie.Testing.Random.Constructs
 
 open Microsoft.FSharp.Reflection
 open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 
 /// A form of expression.
@@ -391,3 +392,26 @@ let pairs: (Construct * Position)[] =
                 if isLegal construct position then
                     construct, position
     |]
+
+/// Whether generated programs can fail in this way. A campaign of full size must meet every kind that they can.
+let isGenerated (kind: ErrorKind) : bool =
+    match kind with
+    | ErrorKind.Overflow
+    | ErrorKind.DivisionByZero
+    | ErrorKind.RangeTooLarge
+    | ErrorKind.MissingKey
+    | ErrorKind.DuplicateKey
+    | ErrorKind.IndexOutOfRange
+    | ErrorKind.ValueOfNil
+    | ErrorKind.EmptyExtremum
+    | ErrorKind.ChooseNotUnique
+    | ErrorKind.EmptyQuorum
+    | ErrorKind.NoSuchVariable
+    | ErrorKind.OutsideUniverse
+    | ErrorKind.EmptyUniverse
+    | ErrorKind.OrderDependence
+    | ErrorKind.RetiredStatement
+    | ErrorKind.Misplaced -> true
+    // Only a replayed trace, or a MODEL that cannot start, has these.
+    | ErrorKind.UnrecordedResult
+    | ErrorKind.InvalidModel -> false

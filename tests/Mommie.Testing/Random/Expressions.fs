@@ -2,6 +2,7 @@
 module internal Mommie.Testing.Random.Expressions
 
 open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Testing.Random.Constructs
 open Mommie.Testing.Random.Scope
@@ -97,9 +98,6 @@ let private among (scope: Scope) (texts: string list) : Production =
         Some(fun () -> scope.Choices.Pick texts)
 
 let private provided (condition: bool) (write: unit -> string) : Production = if condition then Some write else None
-
-let private isReckless (scope: Scope) : bool =
-    scope.Choices.Chance scope.Choices.Recklessness
 
 let private list (items: string list) : string = String.concat ", " items
 
@@ -212,7 +210,13 @@ and generator (scope: Scope) (depth: int) : string * Scope =
 and node (scope: Scope) : string * Scope =
     let choices = scope.Choices
     let name, role = choices.Fresh "n", fst (choices.Pick scope.Schema.Nodes)
-    let filter = choices.Pick [ "HONEST"; "CORRECT" ]
+
+    let filter =
+        if choices.Risks ErrorKind.NoSuchVariable then
+            ""
+        else
+            choices.Pick [ "HONEST"; "CORRECT" ]
+
     $"{name} IN {filter}({(roleOf scope.Schema role).Set})", bind [ name, TRole role ] scope
 
 and private comprehension (scope: Scope) (depth: int) (first: string, inner: Scope) (head: Scope -> string) : string =
@@ -227,7 +231,12 @@ and private comprehension (scope: Scope) (depth: int) (first: string, inner: Sco
 and private mapComprehension (scope: Scope) (key: Type) (value: Type) (depth: int) : string =
     let name = scope.Choices.Fresh "x"
     let inner = bind [ name, key ] scope
-    let written = if isReckless scope then expr inner key 0 else name
+
+    let written =
+        if scope.Choices.Risks ErrorKind.DuplicateKey then
+            expr inner key 0
+        else
+            name
 
     "MAP"
     + comprehension scope depth ($"{name} IN {expr scope (TSet key) depth}", inner) (fun s ->
@@ -237,9 +246,16 @@ and private look (scope: Scope) (place: Position) (depth: int) (wish: Wish) : st
     let text, inner = pattern scope place depth wish
     (if place.IsKnown then "KNOWN " else "PUBLISHED ") + text, inner
 
-/// Applies a partial operation to a collection, behind a test that it is defined unless the program is reckless.
-and private guarded (scope: Scope) (t: Type) (source: string) (isDefined: string -> string) (apply: string -> string) =
-    if isReckless scope then
+/// Applies a partial operation to a collection, behind a test that it is defined unless the program risks the error.
+and private guarded
+    (scope: Scope)
+    (kind: ErrorKind)
+    (t: Type)
+    (source: string)
+    (isDefined: string -> string)
+    (apply: string -> string)
+    =
+    if scope.Choices.Risks kind then
         apply source
     else
         let name = scope.Choices.Fresh "x"
@@ -256,7 +272,12 @@ and private binary (scope: Scope) (t: Type) (depth: int) (op: BinaryOp) : Produc
 
     let division (operator: string) : Production =
         provided t.IsTInt (fun () ->
-            let divisor = if isReckless scope then leaf scope t else "2"
+            let divisor =
+                if scope.Choices.Risks ErrorKind.DivisionByZero then
+                    leaf scope t
+                else
+                    "2"
+
             $"({expr scope t depth} {operator} {divisor})")
 
     match op with
@@ -274,6 +295,10 @@ and private binary (scope: Scope) (t: Type) (depth: int) (op: BinaryOp) : Produc
     | BinaryOp.Union -> provided t.IsTSet (both "UNION" t)
     | BinaryOp.Intersect -> provided t.IsTSet (both "INTERSECT" t)
     | BinaryOp.Minus -> provided t.IsTSet (both "MINUS" t)
+    | BinaryOp.Range when t = TSet TInt && scope.Choices.Risks ErrorKind.RangeTooLarge ->
+        Some(fun () -> $"(0 .. 2000000 * {leaf scope TInt})")
+    | BinaryOp.Multiply when t.IsTInt && scope.Choices.Risks ErrorKind.Overflow ->
+        Some(fun () -> $"({expr scope t depth} * {System.Int64.MaxValue})")
     | BinaryOp.Range -> provided (t = TSet TInt) (both ".." TInt)
     | BinaryOp.Add -> provided t.IsTInt (both "+" t)
     | BinaryOp.Subtract -> provided t.IsTInt (both "-" t)
@@ -294,7 +319,7 @@ and private builtin (scope: Scope) (t: Type) (depth: int) (b: Builtin) : Product
     | (Builtin.Min | Builtin.Max), _ ->
         provided t.IsTInt (fun () ->
             let nonEmpty =
-                if isReckless scope then
+                if scope.Choices.Risks ErrorKind.EmptyExtremum then
                     ""
                 else
                     $" UNION {{ {leaf scope t} }}"
@@ -308,7 +333,8 @@ and private builtin (scope: Scope) (t: Type) (depth: int) (b: Builtin) : Product
     | Builtin.Domain, TSet key -> Some(fun () -> apply [ any (TMap(key, someType scope)) ])
     | Builtin.Some, TOption item -> Some(fun () -> apply [ any item ])
     | Builtin.Value, _ ->
-        Some(fun () -> guarded scope t (any (TOption t)) (fun o -> $"{o} != NIL") (fun o -> apply [ o ]))
+        Some(fun () ->
+            guarded scope ErrorKind.ValueOfNil t (any (TOption t)) (fun o -> $"{o} != NIL") (fun o -> apply [ o ]))
     | Builtin.Get, _ ->
         Some(fun () ->
             let key = someType scope
@@ -322,7 +348,7 @@ and private choose (scope: Scope) (t: Type) (depth: int) : string =
     let name, wanted = scope.Choices.Fresh "x", leaf scope t
     let source = expr scope (TSet t) depth
 
-    if isReckless scope then
+    if scope.Choices.Risks ErrorKind.ChooseNotUnique then
         $"(CHOOSE {name} IN {source} : {expr (bind [ name, t ] scope) TBool depth})"
     else
         $"(CHOOSE {name} IN ({source} UNION {{ {wanted} }}) : {name} == {wanted})"
@@ -392,8 +418,12 @@ and private produce (scope: Scope) (t: Type) (depth: int) (form: Form) : Product
         Some(fun () ->
             let keyType = someType scope
             let key = leaf scope keyType
-            guarded scope t (any (TMap(keyType, t))) (fun m -> $"{key} IN DOMAIN({m})") (fun m -> $"{m}[{key}]"))
-    | Form.SeqAt, _ -> Some(fun () -> guarded scope t (any (TSeq t)) (fun s -> $"LEN({s}) > 0") (fun s -> $"{s}[0]"))
+
+            guarded scope ErrorKind.MissingKey t (any (TMap(keyType, t))) (fun m -> $"{key} IN DOMAIN({m})") (fun m ->
+                $"{m}[{key}]"))
+    | Form.SeqAt, _ ->
+        Some(fun () ->
+            guarded scope ErrorKind.IndexOutOfRange t (any (TSeq t)) (fun s -> $"LEN({s}) > 0") (fun s -> $"{s}[0]"))
     | Form.With, TRecord _ ->
         choices.TryPick(fieldsOf scope.Schema t)
         |> Option.map (fun (name, value) () -> $"({any t} WITH {{ {name} = {hinted scope value 0} }})")
@@ -402,7 +432,7 @@ and private produce (scope: Scope) (t: Type) (depth: int) (form: Form) : Product
     | Form.SeqLiteral, TSeq item -> Some(fun () -> $"SEQ{{ {list (several scope item depth)} }}")
     | Form.MapLiteral, TMap(key, value) ->
         Some(fun () ->
-            let count = if isReckless scope then 2 else 1
+            let count = if scope.Choices.Risks ErrorKind.DuplicateKey then 2 else 1
             $"""MAP{{ {list (List.init count (fun _ -> any key + ": " + any value))} }}""")
     | Form.MapComprehension, TMap(key, value) -> Some(fun () -> mapComprehension scope key value depth)
     | Form.SetComprehension, TSet item ->
@@ -489,6 +519,7 @@ and private issuerForm (scope: Scope) (place: Position) (wish: Wish) : IssuerFor
     | Some(Construct.Field(FieldForm.Multivalent | FieldForm.BindMap | FieldForm.SameMap)), _
     | _, Some Position.QuorumSize -> scope.Choices.Pick quorums
     | _, Some Position.IssuerSlot -> scope.Choices.Pick(IssuerForm.Principal :: IssuerForm.OneOf :: quorums)
+    | _, Some _ when scope.Choices.Chance 70 -> IssuerForm.Any
     | _ ->
         scope.Choices.Weighted
             [
@@ -518,7 +549,7 @@ and private issuerSlot (scope: Scope) (depth: int) (wish: Wish) (form: IssuerFor
 
     let size () : string =
         part scope wish Position.QuorumSize TInt (fun () ->
-            if isReckless scope then
+            if scope.Choices.Risks ErrorKind.EmptyQuorum then
                 $"({expr scope TInt depth} + 1)"
             else
                 choices.Pick [ "1"; "LIMIT"; string (min 2 (roleOf scope.Schema "Alpha").Members.Length) ])
@@ -545,6 +576,7 @@ and private auditorSlot (scope: Scope) (depth: int) (wish: Wish) : string =
     let form =
         match wish.Form with
         | Some(Construct.Auditor form) -> form
+        | _ when wish.Part.IsSome -> AuditorForm.NoOne
         | _ -> scope.Choices.Weighted [ 16, AuditorForm.NoOne; 3, AuditorForm.Set; 1, AuditorForm.Anyone ]
 
     part scope wish Position.AuditorSlot (TSet(TRole "Alpha")) (fun () -> auditors scope form depth)
@@ -657,14 +689,18 @@ and pattern (scope: Scope) (place: Position) (depth: int) (wish: Wish) : string 
         }
 
     let where =
-        if wants Position.PatternWhere (if depth > 0 then 50 else 15) then
+        if wants Position.PatternWhere (if depth > 0 || wish.Form.IsSome then 50 else 15) then
             [
                 $"WHERE {part filter wish Position.PatternWhere TBool (fun () -> expr filter TBool depth)};"
             ]
         else
             []
 
-    let verifier = if place.IsPublished || choices.Chance 45 then "_" else "ME"
+    let verifier =
+        if place.IsPublished || wish.Part.IsSome || choices.Chance 45 then
+            "_"
+        else
+            "ME"
 
     let body =
         match List.concat constraints @ equality @ where with
@@ -700,7 +736,7 @@ let rootPattern (scope: Scope) (depth: int) : string * Scope =
             }
         | Some focus ->
             { noWish with
-                Part = Some(scope.Choices.Pick patternParts, reach focus)
+                Part = Some(scope.Choices.Pick(List.except [ Position.QuorumSize ] patternParts), reach focus)
             }
 
     let text, inner = pattern scope place depth wish

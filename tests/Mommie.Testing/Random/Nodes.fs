@@ -61,9 +61,13 @@ let private assignment (scope: Scope) : string =
 let private citation (scope: Scope) : string =
     let inner = enter Position.Citing scope
 
-    if scope.Choices.Chance 15 then
-        let text, bound = generator inner 1
-        $"FORALL {text} : {fst (rootPattern bound 1)}"
+    let isValue (focus: Focus) : bool =
+        focus.Position.IsCiting && focus.Construct.IsExpression
+
+    if scope.Choices.Chance(if scope.Choices.Pending.Exists isValue then 80 else 15) then
+        let name, t = scope.Choices.Fresh "x", someType inner
+        let source = root inner (TSet t) 1
+        $"FORALL {name} IN {source} : {fst (rootPattern (bind [ name, t ] inner) 1)}"
     else
         fst (rootPattern inner (scope.Choices.Below 2))
 
@@ -145,6 +149,10 @@ let rec private statement (scope: Scope) (nesting: int) (form: StatementForm) : 
         let source =
             if choices.Awaits [ Position.LoopSource ] then
                 root inner sourceType 0
+            elif t.IsTBool && choices.Chance 70 then
+                "{ FALSE, TRUE }"
+            elif t.IsTInt && choices.Chance 70 then
+                "0 .. 1"
             else
                 expr inner sourceType (choices.Below 2)
 
@@ -153,11 +161,7 @@ let rec private statement (scope: Scope) (nesting: int) (form: StatementForm) : 
     | StatementForm.Publish -> publish scope (choices.Pick scope.Schema.Records), scope
     | StatementForm.Emit -> $"EMIT notify({value Position.Emit scope TBool});", scope
     | StatementForm.Assert ->
-        let escape =
-            if choices.Chance choices.Recklessness then
-                ""
-            else
-                " || TRUE"
+        let escape = if choices.Asserts then "" else " || TRUE"
 
         $"ASSERT {value Position.Assert scope TBool}{escape};", scope
     | StatementForm.Retire -> $"RETIRE {fst (rootPattern (enter Position.Retire scope) (choices.Below 3))};", scope

@@ -4,12 +4,24 @@ module Mommie.Testing.Random.Programs
 open System.Text.RegularExpressions
 open Mommie.Core
 open Mommie.Core.Text
+open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Testing.Random.Constructs
 open Mommie.Testing.Random.Scope
 
 /// How many pairs of construct and position each program aims at. Consecutive seeds go through all pairs.
-let private goalsPerProgram: int = 3
+let private goalsPerProgram: int = 4
+
+/// The pairs, with those twice that a run seldom gets to evaluate.
+let private goals: (Construct * Position)[] =
+    let isRemote (construct: Construct, position: Position) : bool =
+        List.contains position [ Position.Until; Position.Citing; Position.Retire; Position.ExternDefinition ]
+        || List.contains
+            construct
+            (List.map Construct.Expression [ Form.Issuer; Form.Reads; Form.OpaqueAtom; Form.PrincipalAtom ])
+        || not construct.IsExpression
+
+    Array.append pairs (Array.filter isRemote pairs)
 
 let private outerPositions: Position list =
     every<Position>()
@@ -128,7 +140,14 @@ let private schemaOf (choices: Choices) : Schema =
     let externOf (name: string) (result: Type) : Signature =
         {
             Name = name
-            Parameters = [ "it", TBool ]
+            Parameters =
+                [
+                    "it",
+                    (if name = "lookup" && choices.Risks ErrorKind.OutsideUniverse then
+                         TInt
+                     else
+                         TBool)
+                ]
             Result = result
         }
 
@@ -162,7 +181,15 @@ let private schemaOf (choices: Choices) : Schema =
         Reads =
             optional Form.Reads 10 "peek"
             @ (if hasDigests then [ externOf "save" digest ] else [])
-        Stateful = [ externOf "apply" (result ()) ]
+        Stateful =
+            [
+                externOf
+                    "apply"
+                    (if choices.Risks ErrorKind.EmptyUniverse then
+                         TString
+                     else
+                         result ())
+            ]
         Nodes =
             choices.Weighted [ 6, [ "Beta"; "Alpha" ]; 3, [ "Alpha" ]; 1, [ "Beta" ] ]
             |> List.map (fun role -> role, variables choices variableTypes)
@@ -218,40 +245,41 @@ let private declarations (schema: Schema) : string list =
 
 let private functions (scope: Scope) : string list * Scope =
     let choices = scope.Choices
+    let isCalled = needs choices [ Form.Function ]
+    let isAimedAt = choices.Awaits [ Position.Function ]
+    let isClosed = not (needs choices [ Form.Pure ]) && (isCalled || choices.Chance 60)
 
-    if
-        choices.Awaits [ Position.Function ]
-        || needs choices [ Form.Function ]
-        || choices.Chance 25
-    then
-        let f = Nodes.signature scope "fun" (if choices.Chance 60 then TBool else TInt)
-        let inner = enter Position.Function scope
+    let declare (current: Scope) (within: Position list) : string * Scope =
+        let f = Nodes.signature current "fun" (if choices.Chance 60 then TBool else TInt)
 
-        let isClosed =
-            not (needs choices [ Form.Pure ])
-            && (needs choices [ Form.Function ] || choices.Chance 60)
-
-        // The goal of this position is reached only if the FUNCTION is called.
-        if choices.Awaits [ Position.Function ] then
-            choices.Pending.Add(focusOn choices (Construct.Expression Form.Function, Position.Invariant))
-
-        [
-            Nodes.declareFunction
-                (if isClosed then
-                     { inner with Rights = Set.empty }
-                 else
-                     inner)
-                f
-        ],
-        { scope with
+        Nodes.declareFunction
+            { current with
+                Rights = if isClosed then Set.empty else rights Position.Function
+                Within = within
+            }
+            f,
+        { current with
             Functions = [ f ]
             Closed = if isClosed then [ f ] else []
         }
-    else
-        [], scope
+
+    // The goal of this position is reached only if the FUNCTION is called.
+    if isAimedAt then
+        choices.Pending.Add(focusOn choices (Construct.Expression Form.Function, Position.Invariant))
+
+    [
+        if isAimedAt && isCalled || choices.Chance 5 then
+            []
+        if isAimedAt || isCalled || choices.Chance 25 then
+            [ Position.Function ]
+    ]
+    |> List.mapFold declare scope
 
 let private nodes (scope: Scope) : string list =
     let choices, schema = scope.Choices, scope.Schema
+
+    if choices.Awaits [ Position.ExternDefinition ] then
+        choices.Pending.Add(focusOn choices (Construct.Expression Form.BoolLiteral, Position.ExternArgument))
 
     if choices.Awaits [ Position.NodeFunction ] then
         choices.Pending.Add(focusOn choices (Construct.Expression Form.NodeFunction, Position.Assignment))
@@ -290,9 +318,9 @@ let generate (seed: int) : string =
 
     for i in 0 .. goalsPerProgram - 1 do
         let index =
-            (int64 seed * int64 goalsPerProgram + int64 i) * 7919L % int64 pairs.Length
+            (int64 seed * int64 goalsPerProgram + int64 i) * 7919L % int64 goals.Length
 
-        choices.Pending.Add(focusOn choices pairs[int index])
+        choices.Pending.Add(focusOn choices goals[int index])
 
     let schema = schemaOf choices
 
@@ -300,6 +328,8 @@ let generate (seed: int) : string =
         choices.Awaits [ Position.Temporal; Position.Until; Position.Citing ]
         || choices.Chance 35
 
+    // A CITING or RETIRE with a READS is modelled only if the MODEL defines that.
+    let definesReads = needs choices [ Form.Reads ]
     let faultModel, faulty = faults choices schema
 
     let helpers, scope =
@@ -336,12 +366,12 @@ let generate (seed: int) : string =
         Properties.probes scope
         if isLive then
             Properties.temporal scope inputs
-        yield! model scope (faulty @ Properties.restrictions scope inputs)
+        yield! model scope (faulty @ Properties.restrictions scope inputs definesReads)
     ]
     |> String.concat "\n"
 
 /// The typed program of a text, or its first error.
-let typed (text: string) : Result<Model.Tree.Program, string> =
+let typed (text: string) : Result<Tree.Program, string> =
     let firstError (diagnostics: Diagnostic list) : string option =
         diagnostics
         |> List.tryFind Diagnostic.isError

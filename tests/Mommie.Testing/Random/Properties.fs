@@ -134,7 +134,7 @@ let temporal (outer: Scope) (inputs: string list) : string =
                 "EVENTUALLY TIMELY tick"
         ]
 
-    $"""PROPERTY Live {String.concat " " assumptions} : FORALL {generators} : {formula scope 2}"""
+    $"""PROPERTY Live {String.concat " " assumptions} : FORALL {generators} : {formula scope (choices.Weighted [ 8, 1; 1, 2 ])}"""
 
 let private bounds (scope: Scope) : string list =
     let choices = scope.Choices
@@ -161,7 +161,7 @@ let private bounds (scope: Scope) : string list =
     ]
 
 /// The MODEL items that restrict the state space.
-let restrictions (scope: Scope) (inputs: string list) : string list =
+let restrictions (scope: Scope) (inputs: string list) (definesReads: bool) : string list =
     let choices = scope.Choices
     let schema = scope.Schema
 
@@ -178,7 +178,8 @@ let restrictions (scope: Scope) (inputs: string list) : string list =
         for f in schema.Stateful @ schema.Reads @ schema.Pure do
             if
                 f.Result <> digest
-                && (choices.Awaits [ Position.ExternDefinition ] || choices.Chance 25)
+                && (choices.Awaits [ Position.ExternDefinition ]
+                    || choices.Chance(if definesReads then 70 else 25))
             then
                 define f
         choices.Weighted [ 6, "INT 0 .. 1;"; 2, "INT { 1 };"; 1, "INT 0 .. 2;" ]

@@ -3,6 +3,7 @@ module internal Mommie.Testing.Random.Scope
 
 open System
 open System.Collections.Generic
+open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Testing.Random.Constructs
 
@@ -67,11 +68,19 @@ type Choices(seed: int) =
     let tastes = Dictionary<obj, int>()
     let mutable names = 0
 
+    let risks: HashSet<ErrorKind> =
+        let isReckless = random.Next 4 = 0
+        HashSet(every<ErrorKind>() |> List.filter (fun _ -> isReckless && random.Next 3 = 0))
+
     /// Goals that are still to be generated.
     member val Pending: List<Focus> = List()
 
-    /// Percentage of partial operations that are left unguarded.
-    member val Recklessness: int = (if random.Next 8 = 0 then 25 else 0)
+    /// Whether to leave an operation unguarded that can fail in this way.
+    member _.Risks(kind: ErrorKind) : bool =
+        risks.Contains kind && random.Next 100 < 60
+
+    /// Whether an ASSERT may fail.
+    member val Asserts: bool = random.Next 10 = 0
 
     /// A number from 0 to `bound - 1`.
     member _.Below(bound: int) : int = random.Next bound

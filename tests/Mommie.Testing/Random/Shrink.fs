@@ -19,11 +19,11 @@ let private simplerExprs (e: Expr) : Expr list =
         | _, TSet(TRole role) -> [ RoleSet role ]
         | _ -> []
 
-    List.map (make e.Type) nodes
-    @ (Walk.all e
-       |> Seq.tail
-       |> Seq.filter (fun inner -> inner.Type = e.Type)
-       |> List.ofSeq)
+    let rec nearest (outer: Expr) : Expr list =
+        Walk.children outer
+        |> List.collect (fun inner -> if inner.Type = e.Type then [ inner ] else nearest inner)
+
+    List.map (make e.Type) nodes @ nearest e
 
 let private simplerPatterns (p: Pattern) : Pattern list =
     [
@@ -74,7 +74,7 @@ let private replacements
     (same: 'a -> 'b)
     (edit: ('a -> 'b) -> Edit)
     (p: Program)
-    : Program seq =
+    : Lazy<Program> seq =
     let sites = ResizeArray<'a>()
 
     let note (part: 'a) : 'b =
@@ -92,7 +92,7 @@ let private replacements
                     visited.Value <- visited.Value + 1
                     if visited.Value = site then alternative else same part
 
-                program (edit replace) p
+                lazy (program (edit replace) p)
     }
 
 let private simplerModels (m: Model) : Model list =
@@ -138,11 +138,11 @@ let private simplerDeclarations (p: Program) : Program seq =
                 }
     }
 
-let private passes: (Program -> Program seq) list =
+let private passes: (Program -> Lazy<Program> seq) list =
     [
         replacements simplerTransitions List.singleton (fun f -> { keep with Transition = f })
         replacements simplerStatements List.singleton (fun f -> { keep with Statement = f })
-        simplerDeclarations
+        simplerDeclarations >> Seq.map Lazy
         replacements simplerPatterns id (fun f -> { keep with Pattern = f })
         replacements simplerExprs id (fun f -> { keep with Expr = f })
     ]
@@ -152,26 +152,31 @@ let rec private apply
     (fails: Program -> bool)
     (skipped: int)
     (current: Program)
-    (pass: Program -> Program seq)
+    (pass: Program -> Lazy<Program> seq)
     : Program =
     let length = (Source.print current).Length
 
-    let accept (index: int, candidate: Program) : (int * Program) option =
-        let text = if index < skipped then "" else Source.print candidate
+    let accept (index: int, candidate: Lazy<Program>) : (int * Program) option =
+        Some(Source.print candidate.Value)
+        |> Option.filter (fun text -> text.Length < length)
+        |> Option.bind (Programs.typed >> Result.toOption)
+        |> Option.filter fails
+        |> Option.map (fun smaller -> index, smaller)
 
-        if text <> "" && text.Length < length then
-            Programs.typed text
-            |> Result.toOption
-            |> Option.filter fails
-            |> Option.map (fun p -> index, p)
-        else
-            None
-
-    match pass current |> Seq.indexed |> Seq.tryPick accept with
+    match
+        pass current
+        |> Seq.indexed
+        |> Seq.filter (fst >> (<=) skipped)
+        |> Seq.tryPick accept
+    with
     | Some(index, smaller) -> apply fails index smaller pass
     | None -> current
 
 /// A program for which `fails` is true and which no single step makes shorter. `fails` must be true of the given one.
 let rec shrink (fails: Program -> bool) (start: Program) : Program =
     let smaller = List.fold (apply fails 0) start passes
-    if smaller = start then start else shrink fails smaller
+
+    if (Source.print smaller).Length < (Source.print start).Length then
+        shrink fails smaller
+    else
+        start

@@ -58,3 +58,11 @@ let isIndependent (node: Node) (item: Binder) (body: Statement list) : bool =
     // Two different keys for one map may meet in different iterations.
     (List.distinctBy fst targets).Length = targets.Length
     && List.forall commutes all
+
+/// The node's loops over sets whose iterations may not commute.
+let interfering (node: Node) : Statement list =
+    Walk.nodeStatements node
+    |> List.filter (fun s ->
+        match s.Node with
+        | ForEach(item, source, body) -> source.Type.IsTSet && not (isIndependent node item body)
+        | _ -> false)

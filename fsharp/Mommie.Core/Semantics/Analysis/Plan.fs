@@ -117,6 +117,8 @@ type NodePlan =
         LieForms: Map<string, LieForm list>
         /// record types of which INIT may take in statements (it looks at them in its body)
         InitIntake: Set<string>
+        /// the explicit record types that INIT reads: their statements may arrive before it runs
+        EarlyArrivals: Set<string>
         Transitions: TransitionPlan list
     }
 
@@ -412,6 +414,9 @@ let private nodePlan
         Shelves = tracked |> Set.filter (fun r -> retire.Shelving.Contains(node.Role, r))
         LieForms = tracked |> Set.toList |> List.map (fun r -> r, forms r) |> Map.ofList
         InitIntake = intake ofInit
+        EarlyArrivals =
+            explicitly
+            |> Set.filter (fun r -> ofInit |> List.exists (fun l -> l.Pattern.Record = r))
         Transitions = List.map fst plans
     },
     looks |> List.map (fun l -> l.Pattern.Record) |> Set.ofList,

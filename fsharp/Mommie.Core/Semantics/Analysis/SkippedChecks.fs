@@ -14,11 +14,8 @@ let private ofRetire (program: Program) : string list =
 
 let private ofLoops (node: Node) : string list =
     [
-        for s in Walk.nodeStatements node do
-            match s.Node with
-            | ForEach(item, source, body) when source.Type.IsTSet && not (LoopOrder.isIndependent node item body) ->
-                $"a FOREACH over more than {LoopOrder.mostPermuted} members is run in some orders only"
-            | _ -> ()
+        if not (LoopOrder.interfering node).IsEmpty then
+            $"a FOREACH over more than {LoopOrder.mostPermuted} members is run in some orders only"
     ]
 
 /// Overflow is left out: it would put the line under nearly every quorum size.

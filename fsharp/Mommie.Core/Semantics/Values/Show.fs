@@ -175,7 +175,7 @@ and private patternWith (noone: string) (program: Program) (p: Pattern) : string
         | AtLeast(None, s, n) -> show s + " >= " + show n
         | AtLeast(Some b, s, n) -> b.Name + " IN " + show s + " >= " + show n
         | ExactlyMany(b, s, n) -> b.Name + " IN " + show s + " == " + show n
-        | AllOf e -> "ALL " + show e
+        | AllOf e -> "ALL " + at program 10 e
 
     let auditor =
         match p.Auditor with

@@ -5,6 +5,7 @@ module internal Mommie.Core.Tla.Ordering
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
 open Mommie.Core.Tla.Tree
 open Mommie.Core.Tla.Scope
 
@@ -29,17 +30,16 @@ let rec private needsKey (t: Type) : bool =
     | TOpaque _
     | TBottom -> false
 
-let private strings (program: Program) : string list =
+/// Every string that a run can hold: those of the program, and those of its MODELs.
+let private strings (plan: Plan.Plan) : string list =
     let inModels =
-        program.Models
-        |> List.collect (fun m -> List.map snd m.Constants @ (m.Externs |> List.map _.Body))
-        |> Seq.collect Walk.all
-        |> Seq.choose (fun e ->
+        Walk.visited (fun visitor -> List.iter (Walk.model visitor) plan.Program.Models)
+        |> List.choose (fun e ->
             match e.Node with
             | StringLiteral text -> Some text
             | _ -> None)
 
-    Set.toList (set (Universes.strings program) + set inModels)
+    Set.toList (set plan.Strings + set inModels)
 
 /// The position of a string among these, as a set of at most one number.
 let private rank (em: Emission) (texts: string list) (value: Expr) : Expr =
@@ -68,7 +68,7 @@ let rec private key (em: Emission) (around: string list) (t: Type) (value: Expr)
             ]
 
     match t with
-    | TString -> rank em (strings em.Program) value
+    | TString -> rank em (strings em.Plan) value
     | TEnum name -> rank em (em.Program.Enums |> List.find (fun x -> x.Name = name)).Members value
     | TRecord record when not (List.contains record around) -> fields record (fun _ -> true)
     | TPart(record, present) -> fields record (fun name -> List.contains name present)

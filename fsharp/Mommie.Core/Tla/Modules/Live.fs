@@ -163,7 +163,10 @@ let arrivals (e: Emission) (all: string list) (node: Plan.NodePlan) : Step list 
                   name
                   [ selfName ]
                   (conj (
-                      alive e node self true
+                      (if node.EarlyArrivals.Contains record then
+                           running e self
+                       else
+                           alive e node self true)
                       @ [ Exists([ bound stm (Infix("\\", coming, usable self)) ], conj effects) ]
                   )) with
                 Comments = [ $"One {record} statement arrives." ]

@@ -57,13 +57,19 @@ let rec compose (clauses: Clause list) (needed: Set<string>) (inner: Expr) : Exp
                 body
         | Bind(name, set) :: rest -> Exists([ bound name set ], compose rest needed inner)
 
-/// What has to be there before a node does anything: it is honest, has not crashed, has started.
-let alive (e: Emission) (node: Plan.NodePlan) self (needsStart: bool) =
+/// The node is honest and has not crashed.
+let running (e: Emission) (self: Expr) : Expr list =
     [
         if e.Plan.Byzantine then
-            yield Infix("\\notin", self, byz e)
+            Infix("\\notin", self, byz e)
         if e.Plan.Crashes then
-            yield Infix("\\notin", self, Name(stateName e "crashed"))
+            Infix("\\notin", self, Name(stateName e "crashed"))
+    ]
+
+/// What has to be there before a node does anything: it is running, and has started.
+let alive (e: Emission) (node: Plan.NodePlan) self (needsStart: bool) =
+    [
+        yield! running e self
         if node.Started then
             let started = at (stateName e ("started " + node.Node.Role)) self
             yield (if needsStart then started else negate started)

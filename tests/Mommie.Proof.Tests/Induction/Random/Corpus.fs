@@ -47,6 +47,5 @@ let generate (seed: int) : string =
     | 7 -> VotingPrograms.generate seed
     | 2
     | 6 -> withPatterns seed
-    | 9 when seed % 40 = 9 -> BoundedGenerator.generate seed
     | 9 when seed % 40 = 29 -> ServiceGenerator.generate seed
     | _ -> DataPrograms.generate seed

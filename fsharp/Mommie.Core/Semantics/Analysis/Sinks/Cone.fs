@@ -60,7 +60,16 @@ let private transitionReads (node: Node) (matters: string -> bool) (published: s
         |> Option.map (patternsOf >> List.map (fun (p: Pattern) -> p.Record) >> Set.ofList)
         |> Option.defaultValue Set.empty
 
-    variables, records + looked
+    // A RETIRE that may be undefined for some statement depends on which are published.
+    let retired =
+        [
+            for s in Walk.statements body do
+                match s.Node with
+                | Retire p when not (totalPattern p) -> p.Record
+                | _ -> ()
+        ]
+
+    variables, records + looked + set retired
 
 /// The record types inside a record type: a lie about it may repeat what was published of them.
 let inside (program: Program) (record: string) =
@@ -152,8 +161,35 @@ let seeds (program: Program) (model: Model) (invariants: Property list) =
                 for v in fst (reads n (Walk.citationExprs citation)) -> n.Role, v
         ]
 
-    Set.ofList (fromFormulas @ fromBounds @ fromInitials @ fromAssignments @ fromCitations),
-    Set.ofList (published @ [ for _, carrier, _ in citations -> carrier ])
+    // Whether the order of a FOREACH matters shows in whatever it changes.
+    let inLoops =
+        [
+            for n in program.Nodes do
+                for loop in LoopOrder.interfering n do
+                    for s in Walk.statements [ loop ] -> n.Role, s.Node
+        ]
+
+    let assignedInLoops =
+        inLoops
+        |> List.choose (function
+            | role, (Assign(x, _) | AssignAt(x, _, _)) -> Some(role, x)
+            | _ -> None)
+
+    let publishedInLoops =
+        inLoops
+        |> List.choose (function
+            | _, PublishStatement p -> Some p.RecordType
+            | _ -> None)
+
+    Set.ofList (
+        fromFormulas
+        @ fromBounds
+        @ fromInitials
+        @ fromAssignments
+        @ fromCitations
+        @ assignedInLoops
+    ),
+    Set.ofList (published @ publishedInLoops @ [ for _, carrier, _ in citations -> carrier ])
 
 let private grow (program: Program) (cone: Cone) : Cone =
     program.Nodes

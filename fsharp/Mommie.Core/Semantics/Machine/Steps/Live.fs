@@ -287,10 +287,10 @@ type LiveMachine(started: Started) =
 
         List.ofSeq found
 
-    /// Statements of explicit types that arrive.
-    let deliveries index (instance: Instance) (state: State) (visit: MoveVisit) =
+    /// Statements of these explicit types that arrive.
+    let deliveries (records: Set<string>) index (instance: Instance) (state: State) (visit: MoveVisit) =
         for k in 0 .. instance.Known.Length - 1 do
-            if isExplicit instance k then
+            if records.Contains(recordAt instance k) then
                 enter instance state
                 let record = recordAt instance k
                 let n = instance.Principal
@@ -570,6 +570,8 @@ type LiveMachine(started: Started) =
                         isExplicit instance,
                         fun next failure -> visit.Invoke(move, stateOf next, failure)
                     )
+
+                    deliveries instance.Plan.EarlyArrivals index instance state visit
                 else
                     for t in triggers[instance.Plan.Node.Role] do
                         if Timeouts.isTimely plan t.Plan.Transition then
@@ -578,7 +580,7 @@ type LiveMachine(started: Started) =
                             transition false index instance state t visit
 
                     kept index instance state visit
-                    deliveries index instance state visit
+                    deliveries instance.Plan.Explicit index instance state visit
                     callFair index instance state visit
 
                 if contains state[Place.mayCrash] p then

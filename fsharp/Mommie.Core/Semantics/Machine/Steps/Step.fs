@@ -92,6 +92,7 @@ type Machine(started: Started) =
                     let k = indices[j]
 
                     for s in options[j] do
+                        goOn world
                         ctx.Held[k] <- union state[instance.Known[k]] s
                         go (j + 1)
 
@@ -160,11 +161,14 @@ type Machine(started: Started) =
         }
 
     /// Deliveries and arriving calls, steps of their own with reduction *deliver* off.
-    let deliveries (index: int) (instance: Instance) (state: View) (visit: ViewVisit) =
+    let deliveries (isStarted: bool) (index: int) (instance: Instance) (state: View) (visit: ViewVisit) =
         firing.EnterHolding(instance, state)
 
         for k in 0 .. instance.Known.Length - 1 do
-            for h in arriving instance state k do
+            let mayArrive =
+                isStarted || instance.Plan.EarlyArrivals.Contains instance.Plan.Tracked[k]
+
+            for h in (if mayArrive then arriving instance state k else [||]) do
                 let next = state.Copy()
                 next[instance.Known[k]] <- add state[instance.Known[k]] h
                 ctx.Used.Clear()
@@ -177,7 +181,7 @@ type Machine(started: Started) =
         |> List.iteri (fun i name ->
             let made = state[instance.Calls[i]].Number
 
-            if made < firing.Limit(index, i) then
+            if isStarted && made < firing.Limit(index, i) then
                 for a in calls world instance.Plan name do
                     let next = state.Copy()
                     next[instance.Calls[i]] <- ofInt (made + 1L)
@@ -340,9 +344,7 @@ type Machine(started: Started) =
                     if started then
                         transition index instance state triggers[instance.Plan.Node.Role].[move.Transition] visit
                 | Trace.StepKind.Deliver
-                | Trace.StepKind.Call ->
-                    if started then
-                        deliveries index instance state visit
+                | Trace.StepKind.Call -> deliveries started index instance state visit
                 | Trace.StepKind.Crash ->
                     if contains state[Place.mayCrash] p then
                         firing.Clear()

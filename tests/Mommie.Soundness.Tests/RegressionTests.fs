@@ -1,0 +1,236 @@
+/// One small program for each kind of wrong verdict that the checker once gave, with all reductions, each off, and none.
+module Mommie.Soundness.Tests.RegressionTests
+
+open Expecto
+open Mommie.Core.Semantics
+open Mommie.Checking
+open Mommie.Checking.Result
+open Mommie.Testing.Random
+
+/// A program with the roles S and T. A sink has the variable `hit`.
+let private program (declarations: string) (source: string) (sink: string) (rest: string) : string =
+    $"PROGRAM T ROLE Source S; ROLE Sink T; DURATION tick;
+      {declarations}
+      NODE Source IN S {{ {source} }}
+      NODE Sink IN T {{ VAR Bool hit <- FALSE; {sink} }}
+      {rest}"
+
+let private neverHit (model: string) : string =
+    $"INVARIANT Quiet : FORALL t IN T : !t.hit  MODEL m {{ T = {{ t1 }}; {model} }}"
+
+let private plainModel: string =
+    "INVARIANT Any : TRUE  MODEL m { S = { s1 }; T = { t1 }; }"
+
+let private check (options: Options) (text: string) : ModelResult =
+    let typed = Programs.typed text |> Result.defaultWith failtest
+    Checker.check options typed typed.Models.Head
+
+let private results (text: string) : (string * ModelResult) list =
+    [
+        yield "all reductions", Plan.allReductions
+        for reduction, name in Plan.reductionNames -> $"{name} off", Plan.allReductions.Remove reduction
+        yield "no reductions", Set.empty
+    ]
+    |> List.map (fun (name, reductions) ->
+        name,
+        check
+            { defaults with
+                Reductions = reductions
+            }
+            text)
+
+let private violates (name: string) (message: string) (text: string) : Test =
+    test name {
+        for reductions, result in results text do
+            Expect.equal result.Verdict Verdict.Violated reductions
+            Expect.stringContains result.Violation.Value.Message message reductions
+    }
+
+let private holds (name: string) (text: string) : Test =
+    test name {
+        for reductions, result in results text do
+            Expect.equal result.Verdict Verdict.Holds reductions
+    }
+
+let private states (name: string) (line: string) (text: string) : Test =
+    test name {
+        let result = check defaults text
+        Expect.equal result.Verdict Verdict.Holds "the verdict"
+        Expect.exists result.Bounds _.Contains(line) $"a bound line with '{line}' among %A{result.Bounds}"
+    }
+
+let private patterns: Test list =
+    [
+        program
+            "FAULTS { S BYZANTINE; } RECORD Ask { } RECORD Name { Source who; }"
+            "INIT @@{ PUBLISH [ME, T, NOONE] Ask(); @@}"
+            "TRANSITION Go WHEN [s1only S == 1, ME, NOONE] Ask {{ WHERE KNOWN [o S == 1, ME, NOONE] Name {{ who == ISSUER; WHERE o != s1only; }}; }}
+             WHERE s1only == FIRST @@{ hit <- TRUE; @@}"
+            ("CONST Source FIRST;" + neverHit "S = { s1, s2 }; FAULTY = { s2 }; FIRST = s1;")
+        |> violates "ISSUER in a nested pattern's field is the outer issuer, also for a lie" "Quiet"
+
+        program
+            "RECORD Open { } RECORD Shut { }"
+            "INIT @@{ PUBLISH [ME, T, NOONE] Open(); PUBLISH [ME, T, NOONE] Shut(); @@}"
+            "VAR Bool early <- FALSE;  FUNCTION Bool shut() = KNOWN [_, ME, NOONE] Shut;
+             TRANSITION First WHERE !shut() @@{ early <- TRUE; @@}
+             TRANSITION Then WHERE early && KNOWN [_, ME, NOONE] Open {{ WHERE shut(); }} @@{ hit <- TRUE; @@}"
+            (neverHit "S = { s1 };")
+        |> violates "a KNOWN sees what a FUNCTION inside it reads of held statements" "Quiet"
+
+        program
+            "RECORD Team { SET<Source> members; }"
+            "INIT @@{ PUBLISH [ME, T, NOONE] Team({ ME }); @@}"
+            "TRANSITION Go WHERE KNOWN [q S >= 1, ME, NOONE] Team {{ members == q; }} @@{ hit <- TRUE; @@}"
+            (neverHit "S = { s1, s2 };")
+        |> violates "a KNOWN can equate a field with its own issuer set" "Quiet"
+
+        program
+            "RECORD Team { SET<Source> members; }"
+            "INIT @@{ PUBLISH [ME, T, NOONE] Team({ ME }); @@}"
+            "TRANSITION Go WHERE KNOWN [q S >= 2, ME, NOONE] Team {{ members == q; }} @@{ hit <- TRUE; @@}"
+            (neverHit "S = { s1, s2 };")
+        |> holds "and is false if no set of issuers equals it"
+
+        program
+            "RECORD Row { Int free; Int a; Int b; }"
+            "INIT @@{ PUBLISH [ME, T, NOONE] Row(7, 1, 1); @@}"
+            "TRANSITION Go WHEN [S >= 1, ME, NOONE] Row r {{ free == *; b == r.a; }} @@{ hit <- TRUE; @@}"
+            (neverHit "S = { s1 };")
+        |> violates "a field constraint reads the right field of a binder that lacks a multivalent one" "Quiet"
+
+        program
+            "RECORD Note { }"
+            "INIT @@{ PUBLISH [ME, T, NOONE] Note(); @@}"
+            "INIT @@{ hit <- KNOWN [_, ME, NOONE] Note; @@}"
+            "PROPERTY Quiet : FORALL t IN T : ALWAYS !t.hit  MODEL m { S = { s1 }; T = { t1 }; }"
+        |> violates "a statement that INIT reads may arrive before it" "Quiet"
+    ]
+
+let private retiring (citing: string) : string =
+    program
+        "RECORD Note { Int n; } RECORD Wrap { }"
+        $"INIT @@{{ PUBLISH [ME, T UNION S, T] Note(1); @@}}
+          TRANSITION Pass WHEN [p S == 1, ME, NOONE] Note WHERE p != ME @@{{ PUBLISH [ME, T, NOONE] Wrap() {citing}; @@}}"
+        "TRANSITION Drop WHERE !hit @@{ hit <- TRUE; RETIRE [_, _, _] Note; @@}
+         TRANSITION Use WHEN [w S == 1, ME, NOONE] Wrap ANDWHEN [p S == 1, _, NOONE] Note x WHERE hit && p != w"
+        "INVARIANT Any : TRUE  MODEL m { S = { s1, s2 }; T = { t1 }; }"
+
+let private forgetting (guard: string) : string =
+    program
+        "RECORD Note { }"
+        "INIT @@{ PUBLISH [ME, T, NOONE] Note(); @@}"
+        $"TRANSITION Drop WHERE !hit @@{{ hit <- TRUE; RETIRE [_, _, _] Note; @@}}
+          TRANSITION Use WHERE {guard} && KNOWN [_, ME, NOONE] Note"
+        plainModel
+
+let private retire: Test list =
+    [
+        retiring "CITING [_, _, _] Note {{ n == 2; }}"
+        |> violates "a citation of other statements does not excuse the use of a retired one" "retired"
+
+        retiring "CITING [p, _, _] Note {{ n == 1; }}"
+        |> holds "a citation of the retired statement does"
+
+        retiring "CITING [p, _, _] Note"
+        |> states "and a bound line names its type" "retired Note"
+
+        program
+            "RECORD Note { } RECORD Keep { }"
+            "INIT @@{ PUBLISH [ME, T, NOONE] Note(); PUBLISH [ME, T, NOONE] Keep(); @@}"
+            "TRANSITION Drop WHERE !hit @@{ hit <- TRUE; RETIRE [_, _, _] Note {{ WHERE !KNOWN [ISSUER, ME, NOONE] Keep; }}; @@}
+             TRANSITION Use WHEN [_, ME, NOONE] Note WHERE hit"
+            plainModel
+        |> violates "a KNOWN in a RETIRE reads what is held" "retired"
+
+        program
+            "RECORD Note { Int n; }"
+            "INIT @@{ PUBLISH [ME, T, NOONE] Note(0); @@}"
+            "TRANSITION Drop @@{ RETIRE [_, _, _] Note x {{ WHERE 1 / x.n > 0; }}; @@}"
+            plainModel
+        |> violates "a RETIRE that is undefined for a statement keeps its PUBLISH" "division by zero"
+
+        program
+            "RECORD Note { }"
+            "INPUT say(); TRANSITION Say ON say() @@{ PUBLISH [ME, T, NOONE] Note(); @@}"
+            "VAR SET<Source> heard <- {};
+             TRANSITION Hear WHEN [s S == 1, ME, NOONE] Note WHERE heard == {} @@{ heard <- { s }; @@}
+             TRANSITION Drop WHERE heard != {} && !hit @@{ hit <- TRUE; RETIRE [ORDER(S)[1], _, _] Note; @@}
+             TRANSITION Use WHEN [s IN heard == 1, ME, NOONE] Note WHERE hit"
+            "INVARIANT Any : TRUE  MODEL m { S = { s1, s2, s3 }; T = { t1 }; }"
+        |> violates "an ORDER in a RETIRE turns symmetry off" "retired"
+
+        test "a guard that needs a retired statement gets a warning" {
+            let codes (guard: string) : string list =
+                (check defaults (forgetting guard)).Diagnostics |> List.map _.Code
+
+            Expect.contains (codes "hit") "MOM4023" "after the RETIRE"
+            Expect.isFalse (List.contains "MOM4023" (codes "!hit")) "before it"
+        }
+    ]
+
+let private loop (source: string) (body: string) : string =
+    program
+        "EXTERN Bool ask(Int n);"
+        ""
+        $"VAR SEQ<Int> seen <- SEQ{{}};
+          TRANSITION Go @@{{ FOREACH (i IN {source}) {{ {body} }} seen <- SEQ{{}}; @@}}"
+        plainModel
+
+let private others: Test list =
+    [
+        program
+            ""
+            "VAR String unread <- \"other\";"
+            "INPUT put(String text); TRANSITION Put ON put(text) WHERE text != \"one\" @@{ hit <- TRUE; @@}"
+            (neverHit "S = { s1 };")
+        |> violates "a literal in a variable that sinks leaves out is still a String" "Quiet"
+
+        program
+            "FAULTS { T CRASH; }"
+            ""
+            "VAR Bool begun <- FALSE;
+             TRANSITION Begin @@{ begun <- TRUE; @@}  TRANSITION End WHERE begun @@{ hit <- TRUE; @@}"
+            (neverHit "S = { s1 }; BOUND FORALL t IN CORRECT(T) : !t.begun;")
+        |> violates "CORRECT in a BOUND turns crashes on" "Quiet"
+
+        loop "{ 1, 2 }" "Bool yes <- ask(i);"
+        |> violates "the order of a FOREACH is checked where results are chosen" "order of FOREACH"
+
+        loop "{ 1, 2 }" "Bool yes <- ask(0); IF (yes) { hit <- TRUE; }"
+        |> holds "equal calls get equal results in every order"
+
+        loop
+            "1 .. 4"
+            "IF (seen == SEQ{ 3, 1 } && i == 4) { hit <- TRUE; } seen <- IF LEN(seen) < 3 THEN APPEND(seen, i) ELSE SEQ{};"
+        |> violates "a FOREACH over four members is run in every order" "order of FOREACH"
+
+        test "a due instance on a cited lie has a step in the coarse machine" {
+            let text =
+                "PROGRAM T ROLE Source S; ROLE Relay R; ROLE Sink T; FAULTS { S BYZANTINE; } DURATION tick;
+                 RECORD Claim { Int n; } RECORD Wrap { }
+                 NODE Relay IN R {
+                   TRANSITION Pass WHEN [s S == 1, ME, T] Claim {{ n == 1; }} @@{ PUBLISH [ME, T, NOONE] Wrap() CITING [s, _, T] Claim; @@}
+                 }
+                 NODE Sink IN T {
+                   VAR Bool warned <- FALSE;  VAR Bool odd <- FALSE;
+                   TRANSITION Hear WHEN [_, ME, NOONE] Wrap @@{ warned <- TRUE; @@}
+                   TRANSITION Flip WHEN [_, _, NOONE] Claim c EVERY tick @@{ odd <- !odd; @@}
+                 }
+                 PROPERTY Calm FAIR tick : FORALL t IN T : ALWAYS !t.warned
+                 MODEL m { S = { s1 }; R = { r1 }; T = { t1 }; FAULTY = S; }"
+
+            let typed = Programs.typed text |> Result.defaultWith failtest
+
+            let plan =
+                Plan.live Plan.allReductions typed typed.Models.Head typed.Properties.Head
+
+            Expect.equal
+                (Liveness.Stages.coarsely defaults plan).Verdict
+                Verdict.Violated
+                "the coarse machine's verdict"
+        }
+    ]
+
+[<Tests>]
+let tests: Test = testList "regressions" (patterns @ retire @ others)
