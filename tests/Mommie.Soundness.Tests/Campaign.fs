@@ -177,6 +177,9 @@ let run (oracles: Oracle list) (workers: int) (first: int) (count: int) : Report
             Findings = ConcurrentQueue()
         }
 
+    if count = 1 then
+        say "%s" (Programs.generate first)
+
     while report.Programs["compared"] < count do
         let from = first + report.Programs["generated"]
         let seeds = [| from .. from + min 2_000 (count - report.Programs["compared"]) - 1 |]
@@ -231,3 +234,10 @@ let print (least: int) (report: Report) : unit =
 
     if least > 0 then
         printCoverage least report
+
+/// Writes every legal pair with the number of programs that evaluated it, as tab-separated values.
+let writeCoverage (path: string) (report: Report) : unit =
+    let row (construct: Construct, position: Position) : string =
+        $"%A{construct}\t%A{position}\t{report.Pairs[construct, position]}".ReplaceLineEndings " "
+
+    File.WriteAllLines(path, Array.map row pairs)

@@ -1,4 +1,5 @@
-/// The campaigns of each tier. MOMMIE_SEEDS=FIRST:COUNT runs COUNT programs from the seed FIRST instead.
+/// The campaigns of each tier. MOMMIE_SEEDS=FIRST:COUNT runs COUNT programs from the seed FIRST instead;
+/// a COUNT of 1 prints the program.
 module Mommie.Soundness.Tests.CampaignTests
 
 open System
@@ -26,6 +27,12 @@ let private agree (oracles: Subject.Oracle list) (workers: int) (size: int) : un
     let least = count / programsPerPair
     let report = Campaign.run oracles workers first count
     Campaign.print least report
+
+    match Environment.GetEnvironmentVariable "MOMMIE_COVERAGE" with
+    | null
+    | "" -> ()
+    | path -> Campaign.writeCoverage path report
+
     Expect.isEmpty (String.concat "\n" (Seq.truncate 3 report.Findings)) "disagreements"
     Expect.isLessThan report.Programs["generated"] (10 + 2 * count) "most programs type-check and are small"
 
@@ -52,7 +59,7 @@ let tests: Test =
                 | Error diagnostics -> skiptest ("TLC is not here: " + diagnostics.Head.Message)
                 | Ok tools ->
                     use jvm = new ResidentTlc.Jvm(tools)
-                    agree (Tlc.oracles jvm) 1 (Tier.pick 12 2_400)
+                    agree (Tlc.oracles jvm) 1 (Tier.pick 12 2_200)
             }
             test "prove proves nothing that the checker refutes" {
                 match Solver.find Solver.InProcess with

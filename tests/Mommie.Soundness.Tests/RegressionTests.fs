@@ -64,8 +64,8 @@ let private patterns: Test list =
         program
             "FAULTS { S BYZANTINE; } RECORD Ask { } RECORD Name { Source who; }"
             "INIT @@{ PUBLISH [ME, T, NOONE] Ask(); @@}"
-            "TRANSITION Go WHEN [s1only S == 1, ME, NOONE] Ask {{ WHERE KNOWN [o S == 1, ME, NOONE] Name {{ who == ISSUER; WHERE o != s1only; }}; }}
-             WHERE s1only == FIRST @@{ hit <- TRUE; @@}"
+            "TRANSITION Go WHEN [asker S == 1, ME, NOONE] Ask {{ WHERE KNOWN [o S == 1, ME, NOONE] Name x {{ who == ISSUER; WHERE o != asker && x.who == asker; }}; }}
+             WHERE asker == FIRST @@{ hit <- TRUE; @@}"
             ("CONST Source FIRST;" + neverHit "S = { s1, s2 }; FAULTY = { s2 }; FIRST = s1;")
         |> violates "ISSUER in a nested pattern's field is the outer issuer, also for a lie" "Quiet"
 
@@ -105,6 +105,16 @@ let private patterns: Test list =
             "INIT @@{ hit <- KNOWN [_, ME, NOONE] Note; @@}"
             "PROPERTY Quiet : FORALL t IN T : ALWAYS !t.hit  MODEL m { S = { s1 }; T = { t1 }; }"
         |> violates "a statement that INIT reads may arrive before it" "Quiet"
+    ]
+
+let private auditors: Test list =
+    [
+        program
+            "FAULTS { S BYZANTINE; } RECORD Tip { Source to; }"
+            ""
+            "TRANSITION Go WHEN [_, ME, NOONE] Tip UNLESS [_, ME, tip.to] Tip tip WITHIN tick @@{ hit <- TRUE; @@}"
+            (neverHit "S = { s1 }; FAULTY = S;")
+        |> violates "a held lie fails an auditor slot that depends on its record" "Quiet"
     ]
 
 let private retiring (citing: string) : string =
@@ -214,7 +224,7 @@ let private others: Test list =
                  }
                  NODE Sink IN T {
                    VAR Bool warned <- FALSE;  VAR Bool odd <- FALSE;
-                   TRANSITION Hear WHEN [_, ME, NOONE] Wrap @@{ warned <- TRUE; @@}
+                   TRANSITION Hear WHEN [r R == 1, ME, NOONE] Wrap @@{ warned <- TRUE; @@}
                    TRANSITION Flip WHEN [_, _, NOONE] Claim c EVERY tick @@{ odd <- !odd; @@}
                  }
                  PROPERTY Calm FAIR tick : FORALL t IN T : ALWAYS !t.warned
@@ -233,4 +243,4 @@ let private others: Test list =
     ]
 
 [<Tests>]
-let tests: Test = testList "regressions" (patterns @ retire @ others)
+let tests: Test = testList "regressions" (patterns @ auditors @ retire @ others)

@@ -134,7 +134,7 @@ let private inlineFunctions (p: Program) : Program =
     program { keep with Expr = expand } p
 
 /// Moves conditions into FUNCTIONs of their NODE. Side condition: no EXTERN READS, and no name whose type cannot be written.
-let private extractFunctions (p: Program) : Program =
+let extractFunctions (p: Program) : Program =
     let inNode (n: Node) : Node =
         let made = ResizeArray<Function>()
 
@@ -215,11 +215,14 @@ let private nameIssuer (q: Pattern) : Pattern =
 
     { q with Where = List.map name q.Where }
 
-/// `RETIRE p {{ WHERE c; }}` is `IF (c) { RETIRE p; }`. Side condition: `c` uses neither the pattern's names nor ISSUER.
+/// `RETIRE p {{ WHERE c; }}` is `IF (c) { RETIRE p; }`. Side condition: `c` uses neither the pattern's names nor ISSUER,
+/// and nothing in the pattern can be undefined.
 let private hoistFromRetire (s: Statement) : Statement list =
     match s.Node with
     | Retire({ Where = [ c ] } as q) when
         not (usesIssuer c)
+        && Totality.totalPattern q
+        && not (IssuerSets.isUsedIn q)
         && patternBinders q
            |> List.forall (fun b -> not ((Walk.localNames c).Contains b.Name))
         ->
@@ -353,6 +356,57 @@ let private checkEverything (p: Program) : Program =
     |> sprintf "%s\nINVARIANT Irrelevant : %s" (Source.print p)
     |> retyped
 
+/// Calls of a new EXTERN, whose result nothing reads, in every loop and branch. Side condition: no other call depends on the history.
+let private callIrrelevant (p: Program) : Program =
+    let irrelevant: Extern =
+        {
+            Name = "irrelevant"
+            Kind = ExternKind.Stateful
+            Result = Some TBool
+            Parameters = []
+            Doc = []
+            Span = Span.none
+        }
+
+    let insert (s: Statement) : Statement list =
+        let call =
+            { s with
+                Node = CallExtern(irrelevant.Name, [])
+            }
+
+        match s.Node with
+        | ForEach(item, source, body) ->
+            [
+                { s with
+                    Node = ForEach(item, source, call :: body)
+                }
+            ]
+        | If(c, a, b) ->
+            [
+                { s with
+                    Node = If(c, call :: a, call :: b)
+                }
+            ]
+        | _ -> [ s ]
+
+    let plan = Plan.make Set.empty p p.Models.Head
+
+    let readsHistory (e: Extern) : bool =
+        e.Kind.IsReads && not plan.Answers[e.Name].IsDefined
+
+    let changed = program { keep with Statement = insert } p
+
+    if
+        changed = p
+        || plan.Nodes |> List.exists _.History
+        || List.exists readsHistory p.Externs
+    then
+        p
+    else
+        { changed with
+            Externs = irrelevant :: p.Externs
+        }
+
 let private number (n: int64) : Expr = make TInt (IntLiteral n)
 
 let private widerInts (m: Model) : Model =
@@ -428,6 +482,7 @@ let all: Rewrite list =
         rewrite 4 "every type tracked" Effect.SameStates trackEverything
         rewrite 3 "an irrelevant CITING" Effect.Same citeNothing
         rewrite 8 "an irrelevant CHECK" Effect.SameStates checkEverything
+        rewrite 1 "an irrelevant EXTERN" Effect.SameStates callIrrelevant
         rewrite 6 "a wider INT" Effect.Wider (withLies widerInts)
         rewrite 1 "a wider SEQ" Effect.Wider (fun p ->
             if hasSequences p then

@@ -84,6 +84,9 @@ let private problems (plan: Plan.Plan) =
 
     let inNode (n: Node) =
         Walk.nodeExprs n
+        @ (Walk.nodeStatements n
+           |> List.filter _.Node.IsRetire
+           |> List.collect Walk.selectorExprs)
         |> Seq.collect Walk.all
         |> Seq.choose (fun e ->
             match e.Node with

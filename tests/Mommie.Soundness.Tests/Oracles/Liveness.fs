@@ -27,6 +27,7 @@ let private within
     try
         Start.startObserved observe plan
         |> Result.toOption
+        |> Option.filter (fun _ -> plan.Problems.IsEmpty)
         |> Option.map (fun started ->
             started.World.Left <- 40L * int64 variantStates
             search started)

@@ -36,8 +36,8 @@ let private check (reductions: Set<Reduction>) (limit: int) (program: Program) :
         { defaults with
             Reductions = reductions
             MaxStates = Some limit
-            // Advice takes longer than most searches, so only one configuration asks for it.
-            SafetyOnly = reductions <> stateReductions
+            // Advice takes longer than most searches, so few of them ask for it.
+            SafetyOnly = reductions <> allReductions.Remove Reduction.Lazy
             Memory = Some(1L <<< 30)
         }
         program
@@ -103,6 +103,11 @@ let private counts (subject: Subject) : Outcome =
         | states when states = subject.Space.States -> Outcome.Agrees
         | states -> Outcome.Differs $"the engine has {states} states, the reference semantics {subject.Space.States}"
 
+/// The engine memoises by what the text shows, so it gets the text in another form too.
+let private countsWithFunctions (subject: Subject) : Outcome =
+    ofProgram (Rewrites.extractFunctions subject.Program)
+    |> Option.fold (fun _ -> counts) Outcome.Skipped
+
 let private limited (subject: Subject) : Outcome =
     subject.Claims
     |> List.truncate 1
@@ -142,6 +147,7 @@ let oracles: Oracle list =
     [
         yield oracle 1 "engine: states" counts
         yield oracle 1 "engine: verdicts" (fun subject -> verdicts allReductions subject.Claims subject)
+        yield oracle 2 "engine: states, FUNCTIONs extracted" countsWithFunctions
         yield oracle 8 "a limit" limited
         for reduction, name in reductionNames -> oracle (period reduction) $"{name} off" (without (set [ reduction ]))
         yield oracle 2 "all off" (without allReductions)

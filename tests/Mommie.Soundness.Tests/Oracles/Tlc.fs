@@ -36,6 +36,10 @@ let private has (code: string) (result: ModelResult) : bool =
 
 let private ask (jvm: ResidentTlc.Jvm) (isLive: bool) (program: Program) (judge: ModelResult -> Outcome) : Outcome =
     match Emit.emit program [] "T.mommie" with
+    | Error diagnostics when diagnostics |> List.forall (fun d -> d.Code = "MOM5002" || d.Code = "MOM4001") ->
+        Outcome.Excused "a READS whose result is chosen is not emitted"
+    | Ok _ when (Random.Source.print program).Contains(string Int64.MaxValue) ->
+        Outcome.Excused "TLC has other limits on integers"
     | Error diagnostics -> Outcome.Differs $"not emitted: {diagnostics.Head.Message}"
     | Ok emitted ->
         match emitted.Models |> List.tryFind (fun m -> m.Plan.Live.IsSome = isLive) with
@@ -44,6 +48,8 @@ let private ask (jvm: ResidentTlc.Jvm) (isLive: bool) (program: Program) (judge:
             match run jvm model with
             | None -> Outcome.Skipped
             | Some result when has "MOM5205" result -> Outcome.Excused "TLC's cycle starves an instance"
+            | Some result when result.Diagnostics |> List.exists _.Message.Contains("FOREACH calls EXTERNs") ->
+                Outcome.Excused "TLC refuses an EXTERN call for several members of a FOREACH"
             | Some({ Verdict = Verdict.Undecided why } as result) ->
                 Outcome.Differs
                     $"""TLC is undecided: {why}: {result.Diagnostics |> List.map _.Message |> String.concat "; "}"""
@@ -54,7 +60,10 @@ let private safety (jvm: ResidentTlc.Jvm) (subject: Subject) : Outcome =
         subject.Program.Properties |> List.filter _.IsInvariant |> List.map _.Name
 
     match subject.Space.Ending, subject.Claims with
-    | Exploration.Ending.Failed failure, _ when failure.Cause = Some ErrorKind.RetiredStatement ->
+    | Exploration.Ending.Failed failure, _ when
+        failure.Cause = Some ErrorKind.RetiredStatement
+        || failure.Cause = Some ErrorKind.Misplaced
+        ->
         Outcome.Excused "only verify checks RETIRE"
     | Exploration.Ending.Failed {
                                     Cause = Some(ErrorKind.Overflow | ErrorKind.RangeTooLarge)

@@ -31,7 +31,7 @@ let private weight (form: Form) : int =
     | Form.NodeVariable -> 12
     | Form.Binary BinaryOp.Equal
     | Form.Unary UnaryOp.Not
-    | Form.Pure -> 10
+    | Form.Pure -> 12
     | Form.Local
     | Form.Variable
     | Form.Field
@@ -43,6 +43,9 @@ let private weight (form: Form) : int =
     | Form.FromKnown
     | Form.SetLiteral -> 4
     | _ -> 1
+
+/// The weight that a form keeps in programs that otherwise omit it.
+let private floor (form: Form) : int = if form.IsKnown then 24 else 0
 
 let private isPrincipal (t: Type) : bool = t.IsTRole || t.IsTPrincipal
 
@@ -111,7 +114,7 @@ let rec expr (scope: Scope) (t: Type) (depth: int) : string =
         let options =
             forms
             |> List.choose (fun form ->
-                match weight form * choices.Taste form with
+                match weight form * choices.Taste form + floor form with
                 | 0 -> None
                 | w -> produce scope t (depth - 1) form |> Option.map (fun write -> w, write))
 
@@ -165,6 +168,8 @@ and literal (scope: Scope) (t: Type) : string =
     | TOpaque _ when t = token -> "TOKEN"
     | TOpaque _ -> $"hash({literal scope TBool})"
     | TRecord name -> record scope name 0
+    | TSet(TRole role as item) when not (named item (paths scope)).IsEmpty && choices.Chance 30 ->
+        $"({(roleOf scope.Schema role).Set} MINUS {{ {leaf scope item} }})"
     | TSet(TRole role) when choices.Chance 80 -> (roleOf scope.Schema role).Set
     | TSet TPrincipal when choices.Chance 80 -> "(A UNION B)"
     | TSet inner -> $"{{ {list (several scope inner 0)} }}"

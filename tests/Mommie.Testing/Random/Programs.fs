@@ -176,7 +176,7 @@ let private schemaOf (choices: Choices) : Schema =
                     "SAID", TMap(TRole "Alpha", snd declaredRecords.Head.Parameters.Head)
             ]
         Pure =
-            optional Form.Pure 15 "lookup"
+            optional Form.Pure 30 "lookup"
             @ (if hasDigests then [ externOf "hash" digest ] else [])
         Reads =
             optional Form.Reads 10 "peek"

@@ -82,7 +82,7 @@ let rec private formula (scope: Scope) (depth: int) : string =
 
     let atom () : string =
         match choices.TryPick(facts scope 100) with
-        | Some fact when choices.Chance 70 && not (choices.Awaits [ Position.Temporal ]) ->
+        | Some fact when choices.Chance 65 && not (choices.Awaits [ Position.Temporal ]) ->
             if choices.Chance 25 then $"(!{fact})" else fact
         | _ -> root scope TBool (1 + choices.Below 2)
 
@@ -114,7 +114,7 @@ let rec private formula (scope: Scope) (depth: int) : string =
             2 * deep, fun () -> $"""({inner ()} {choices.Pick [ "&&"; "||"; "=>" ]} {inner ()})"""
             2 * deep, fun () -> $"""({atom ()} {choices.Pick [ "||"; "=>" ]} {inner ()})"""
             deep, quantified
-            deep, named
+            2 * deep, named
         ]
         ()
 

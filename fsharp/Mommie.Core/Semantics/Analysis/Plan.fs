@@ -555,6 +555,21 @@ let private tooWide (program: Program) byzantine (looked: string list) =
             $"{r.Name} has {r.Fields.Length} fields, and the checker takes {Walk.maxFields} at most where liars make records up or quorums ask for them"
         |> Diagnostic.withMend $"Put some of the fields into a RECORD of their own, and that into {r.Name}.")
 
+/// The end of a promise is no firing, so it cannot choose the result of an EXTERN.
+let private choosingUntils (program: Program) (chosen: Extern list) : Diagnostic list =
+    [
+        for node in program.Nodes do
+            for until in RetireCheck.publishes node |> List.choose _.Until do
+                let reads = Reads.atNode node (Walk.patternExprs until)
+
+                for e in chosen |> List.filter (fun e -> reads.Contains(Reads.Source.History e.Name)) ->
+                    Diagnostic.error
+                        "MOM4001"
+                        until.Span
+                        $"this UNTIL calls {e.Name}, whose result the MODEL leaves open"
+                    |> Diagnostic.withMend $"Read {e.Name} into a local before the PUBLISH, or define it in the MODEL."
+    ]
+
 let private strings (program: Program) : string list =
     [
         for e in Walk.visited (fun visitor -> Walk.program visitor program) do
@@ -747,6 +762,7 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
             (nodes |> List.collect (fun (_, _, p) -> p))
             @ tooWide program byzantine looked
             @ IssuerSets.problems live.IsSome program model
+            @ (if live.IsSome then choosingUntils program chosen else [])
     }
 
 /// Decides the state of the MODEL. `reductions` are those switched on.
@@ -761,7 +777,8 @@ let live (reductions: Set<Reduction>) (program: Program) (model: Model) (propert
 
 /// Why a plan with problems is not checked, in a few words.
 let hinders (plan: Plan) : string =
-    if plan.Problems |> List.exists (fun d -> d.Code = "MOM4001") then
-        "the triggers cannot be matched"
-    else
-        "a record has too many fields"
+    match plan.Problems |> List.tryFind (fun d -> d.Code = "MOM4001") with
+    // A temporal property is left undecided with this reason alone.
+    | Some problem when plan.Live.IsSome -> problem.Message
+    | Some _ -> "the triggers cannot be matched"
+    | None -> "a record has too many fields"

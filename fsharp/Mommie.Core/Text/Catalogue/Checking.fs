@@ -11,7 +11,8 @@ let entries: CatalogueEntry list =
             "MOM4001"
             "circular dependency in a trigger"
             "WHEN, ANDWHEN and FOR clauses are matched in dependency order, but each of these needs a name that \
-             another binds. Move one condition to `WHERE`."
+             another binds. Move one condition to `WHERE`. The same goes for a pattern that needs its own issuer set in \
+             its auditor slot or in an UNTIL, and for an UNTIL that needs an EXTERN's result to be chosen."
             "WHEN [q IN s.of >= 2, ME, NOONE] Vote v\nANDWHEN [p IN v.group == 1, ME, NOONE] Start s"
             "language.md, Statements and the pool"
         entry

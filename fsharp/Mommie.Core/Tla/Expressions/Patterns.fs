@@ -266,15 +266,10 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
             Clauses = Bind(i, expr s set) :: matched.Clauses
         }
     | OneOf(b, set) ->
+        // The set needs the record, whose fields may need the issuer.
         let i = bindName s b
-        let take, x = takeRecord showAnything
-
-        let clauses =
-            take
-            @ [ Bind(i, expr s set); Guard(isIn x (show (Some(Name i)))) ]
-            @ guards (byIssuer x (Name i))
-
-        withUses (Name i) (clauses, x)
+        let clauses, x = single (Name i)
+        withUses (Name i) (Bind(i, principals em) :: clauses @ [ Guard(isIn (Name i) (expr s set)) ], x)
     | AllOf set ->
         // Only CITING says ALL; as a condition it would mean each of them.
         let i = em.Names.Fresh "by"

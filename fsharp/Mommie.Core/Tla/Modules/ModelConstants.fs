@@ -282,3 +282,12 @@ let assign (base': Emission) (e: Emission) (plan: Plan.Plan) (atomNames: string 
     giveLies base' e plan values
     itself values "ANYONE"
     values
+
+/// Gives values to the ORDERs that only the MODEL's own expressions use, and returns the constants that its module must declare.
+let assignOwnOrders (base': Emission) (e: Emission) (plan: Plan.Plan) (values: ConstantValues) : string list =
+    [
+        for key in Seq.sort (Seq.except base'.Demands e.Demands) |> List.ofSeq do
+            if key.Split(' ')[0] = "order" then
+                giveDemanded e e plan values key
+                nameOf e key
+    ]

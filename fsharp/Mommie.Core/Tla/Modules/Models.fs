@@ -133,6 +133,7 @@ let build (base': Emission) (moduleName: string) (name: string) (plan: Plan.Plan
     let values = ModelConstants.assign base' e plan atomNames
     let bound' = stateConstraint e plan
     let property = temporalProperty e plan
+    let constants = atomNames @ ModelConstants.assignOwnOrders base' e plan values
 
     // Operators that only the MODEL needs.
     let helpers = Demanded.demandedOperators e base'.Demands |> List.map snd |> List.rev
@@ -140,8 +141,8 @@ let build (base': Emission) (moduleName: string) (name: string) (plan: Plan.Plan
 
     let units =
         [
-            if not atomNames.IsEmpty then
-                yield Constants(atomNames |> List.map (fun a -> { Name = a; Arity = 0; Comment = None }))
+            if not constants.IsEmpty then
+                yield Constants(constants |> List.map (fun a -> { Name = a; Arity = 0; Comment = None }))
             yield! helpers |> List.map Unit.Define
             yield! values.Definitions |> Seq.map Unit.Define
             yield! bound' |> List.map (Modules.ofEachState e >> Unit.Define)

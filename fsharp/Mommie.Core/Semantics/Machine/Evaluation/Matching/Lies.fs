@@ -148,6 +148,19 @@ type Lies(request: Request, conditions: Conditions) =
         else
             [||]
 
+    /// Whether the candidate is a lie that was built for this match, and so has whatever auditors it asks for. One that is held or published has its own.
+    member _.IsBuilt(c: Candidate) : bool = c.Lie && isListed
+
+    /// The forms in which the node may hold a candidate that it uses, once the auditors that depend on it are known.
+    member this.Forms(ctx: Context, c: Candidate, auditors: Value) : Candidate list =
+        if not (conditions.AuditorsPerCandidate && this.IsBuilt c) then
+            [ c ]
+        elif request.Use = Use.Keep then
+            Pool.heldLies ctx.Me conditions.WantsMine auditors
+            |> List.map (fun (mine, held) -> { c with Mine = mine; Auditors = held })
+        else
+            [ { c with Auditors = auditors } ]
+
     /// The liar's candidate with this record.
     member _.Told(ctx: Context, liar: Value, said: Value, auditors: Value, next: Candidate -> bool) =
         told ctx liar said auditors next

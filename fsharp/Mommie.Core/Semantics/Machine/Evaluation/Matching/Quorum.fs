@@ -203,13 +203,8 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
             let struct (from, auditors) = valueOr (struct (emptySet, asked.Auditors)) ctx slots
 
             members
-            |> Seq.filter (fun c -> contains from c.Issuer && (c.Lie || Pool.covers c.Auditors auditors))
-            |> Seq.collect (fun c ->
-                if c.Lie && auditorsPerCandidate && request.Use = Use.Keep then
-                    Pool.heldLies ctx.Me conditions.WantsMine auditors
-                    |> List.map (fun (mine, a) -> { c with Mine = mine; Auditors = a })
-                else
-                    [ c ])
+            |> Seq.filter (fun c -> contains from c.Issuer && (lies.IsBuilt c || Pool.covers c.Auditors auditors))
+            |> Seq.collect (fun c -> lies.Forms(ctx, c, auditors))
             |> Array.ofSeq
         else
             members.ToArray()

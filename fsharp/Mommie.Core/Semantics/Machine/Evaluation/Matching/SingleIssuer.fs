@@ -72,7 +72,7 @@ let compile (request: Request) (issuer: Expr option) (isSet: bool) : Matcher =
          | Some issuers -> contains (issuers ctx) c.Issuer
          | None -> true)
         && (not auditorsPerCandidate
-            || c.Lie
+            || lies.IsBuilt c
             || Pool.covers c.Auditors (conditions.Auditors ctx))
 
     let search (ctx: Context) next (asked: Asked) =
@@ -103,22 +103,19 @@ let compile (request: Request) (issuer: Expr option) (isSet: bool) : Matcher =
                 if hiddenSlot >= 0 then
                     ctx.Frame[hiddenSlot] <- c.Value
 
-                let before = ctx.Used.Count
+                let using (held: Candidate) : bool =
+                    let before = ctx.Used.Count
+                    note p.Record ctx held
+                    let stop = next ()
+                    ctx.Used.RemoveRange(before, ctx.Used.Count - before)
+                    stop
 
-                if isNoted request ctx then
-                    note
-                        p.Record
-                        ctx
-                        (if auditorsPerCandidate && c.Lie then
-                             { c with
-                                 Auditors = conditions.Auditors ctx
-                             }
-                         else
-                             c)
-
-                let stop = next ()
-                ctx.Used.RemoveRange(before, ctx.Used.Count - before)
-                stop
+                if not (isNoted request ctx) then
+                    next ()
+                elif auditorsPerCandidate then
+                    lies.Forms(ctx, c, conditions.Auditors ctx) |> List.exists using
+                else
+                    using c
             else
                 false
 
