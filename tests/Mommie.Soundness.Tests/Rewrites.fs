@@ -110,7 +110,28 @@ let private freeNames (e: Expr) : Binder list =
                 | _ -> ()
         ]
 
-/// No side condition: arguments become LETs, so each is evaluated once, as in a call.
+/// A false leading conjunct of WHERE hides the errors of the trigger, unless it calls a NODE function. So a WHERE keeps its form
+/// if the trigger can be undefined.
+let private keepingGuards (before: Program) (after: Program) : Program =
+    let restore (old: Transition) (changed: Transition) : Transition =
+        if
+            List.forall Totality.totalPattern old.When
+            && old.Picks |> List.forall (_.Source >> Totality.total)
+        then
+            changed
+        else
+            { changed with Where = old.Where }
+
+    { after with
+        Nodes =
+            (before.Nodes, after.Nodes)
+            ||> List.map2 (fun old changed ->
+                { changed with
+                    Transitions = List.map2 restore old.Transitions changed.Transitions
+                })
+    }
+
+/// No further side condition: arguments become LETs, so each is evaluated once, as in a call.
 let private inlineFunctions (p: Program) : Program =
     let functions = p.Functions @ List.collect (fun (n: Node) -> n.Functions) p.Nodes
     let copies = ref 0
@@ -131,7 +152,7 @@ let private inlineFunctions (p: Program) : Program =
                 make e.Type (Let(Rewrite.binder rules parameter, argument, inner)))
         | _ -> e
 
-    program { keep with Expr = expand } p
+    program { keep with Expr = expand } p |> keepingGuards p
 
 /// Moves conditions into FUNCTIONs of their NODE. Side condition: no EXTERN READS, and no name whose type cannot be written.
 let extractFunctions (p: Program) : Program =
@@ -185,9 +206,11 @@ let extractFunctions (p: Program) : Program =
             Functions = changed.Functions @ List.ofSeq made
         }
 
-    { p with
-        Nodes = List.map inNode p.Nodes
-    }
+    keepingGuards
+        p
+        { p with
+            Nodes = List.map inNode p.Nodes
+        }
 
 /// In the WHERE of `c S == 1`, ISSUER is `c`. No side condition.
 let private binderForIssuer (q: Pattern) : Pattern =

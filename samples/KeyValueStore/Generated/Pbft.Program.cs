@@ -205,7 +205,7 @@ internal static class PbftFunctions
                 && scope.Constants.Window >= 1L
         ))
         {
-            throw new InvalidOperationException("ASSUME (((COUNT(R) == ((3 * f) + 1)) && (f >= 1)) && (period >= 1)) && (window >= 1) does not hold (Pbft.mommie:12)");
+            throw new InvalidOperationException("ASSUME COUNT(R) == 3 * f + 1 && f >= 1 && period >= 1 && window >= 1 does not hold (Pbft.mommie:12)");
         }
     }
 }

@@ -76,7 +76,7 @@ public static class PrimaryBackupFunctions
         ArgumentNullException.ThrowIfNull(scope);
         if (!checked(scope.Constants.R.Size == 3L * scope.Constants.F + 1L))
         {
-            throw new InvalidOperationException("ASSUME COUNT(R) == ((3 * f) + 1) does not hold (PrimaryBackup.mommie:9)");
+            throw new InvalidOperationException("ASSUME COUNT(R) == 3 * f + 1 does not hold (PrimaryBackup.mommie:9)");
         }
     }
 }

@@ -135,7 +135,7 @@ Spec == Init /\ [][Next]_vars
 \* Properties.
 
 Agreement ==  \* BrachaAuthenticated.mommie:52
-  \A p \in N \ byz, q \in N \ byz : \A a \in delivered[p], b \in delivered[q] : a = b
+  \A p \in N \ byz, q \in N \ byz : \A a \in delivered[p] : \A b \in delivered[q] : a = b
 
 Validity ==  \* BrachaAuthenticated.mommie:54
   SENDER \notin byz => (\A p \in N \ byz : delivered[p] \subseteq sent[SENDER])

@@ -158,7 +158,7 @@ Spec == Init /\ [][Next]_vars
 \* Properties.
 
 Agreement ==  \* BrachaAuthenticatedTrusting.mommie:59
-  \A p \in N \ byz, q \in N \ byz : \A a \in delivered[p], b \in delivered[q] : a = b
+  \A p \in N \ byz, q \in N \ byz : \A a \in delivered[p] : \A b \in delivered[q] : a = b
 
 Validity ==  \* BrachaAuthenticatedTrusting.mommie:61
   SENDER \notin byz => (\A p \in N \ byz : delivered[p] \subseteq sent[SENDER])

@@ -166,7 +166,7 @@ Spec == Init /\ [][Next]_vars
 \* Properties.
 
 Agreement ==  \* BrachaEquivocation.mommie:67
-  \A p \in N \ byz, q \in N \ byz : \A a \in delivered[p], b \in delivered[q] : a = b
+  \A p \in N \ byz, q \in N \ byz : \A a \in delivered[p] : \A b \in delivered[q] : a = b
 
 Validity ==  \* BrachaEquivocation.mommie:69
   SENDER \notin byz => (\A p \in N \ byz : delivered[p] \subseteq sent[SENDER])

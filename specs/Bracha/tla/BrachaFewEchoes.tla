@@ -165,12 +165,12 @@ Spec == Init /\ [][Next]_vars
 \* Properties.
 
 Agreement ==  \* BrachaFewEchoes.mommie:67
-  \A p \in N \ byz, q \in N \ byz : \A a \in delivered[p], b \in delivered[q] : a = b
+  \A p \in N \ byz, q \in N \ byz : \A a \in delivered[p] : \A b \in delivered[q] : a = b
 
 Validity ==  \* BrachaFewEchoes.mommie:69
   SENDER \notin byz => (\A p \in N \ byz : delivered[p] \subseteq sent[SENDER])
 
 OneReady ==  \* BrachaFewEchoes.mommie:71
-  \A p \in N \ byz, q \in N \ byz : \A a \in readied[p], b \in readied[q] : a = b
+  \A p \in N \ byz, q \in N \ byz : \A a \in readied[p] : \A b \in readied[q] : a = b
 
 ==============================================================================

@@ -165,7 +165,7 @@ Spec == Init /\ [][Next]_vars
 \* Properties.
 
 Agreement ==  \* BrachaOneLiar.mommie:67
-  \A p \in N \ byz, q \in N \ byz : \A a \in delivered[p], b \in delivered[q] : a = b
+  \A p \in N \ byz, q \in N \ byz : \A a \in delivered[p] : \A b \in delivered[q] : a = b
 
 Validity ==  \* BrachaOneLiar.mommie:69
   SENDER \notin byz => (\A p \in N \ byz : delivered[p] \subseteq sent[SENDER])

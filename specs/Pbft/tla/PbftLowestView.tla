@@ -113,7 +113,7 @@ pick(ps, n) ==  \* PbftLowestView.mommie:39
 
 choose(certs, lo) ==  \* PbftLowestView.mommie:43
   LET ps == UNION {{p \in certs[i] : p.n > lo} : i \in DOMAIN certs}
-  IN  [n \in lo + 1..Max({lo} \cup {p.n : p \in ps}) |-> pick(ps, n)]
+  IN  [n \in lo + 1..Max({lo} \cup {p.n : p \in ps}) |-> pick(ps, n)] @@ <<>>
 
 ASSUME Cardinality(R) = 3 * f + 1 /\ f >= 1 /\ period >= 1 /\ window >= 1  \* PbftLowestView.mommie:12
 
@@ -600,19 +600,25 @@ valid(self, w) ==  \* PbftLowestView.mommie:85
         /\ LET rec == [n |-> w.stable, d |-> w.d]
            IN  Cardinality({by \in R : rec \in SeenCheckpointAudited(self, by, {self})})
                >= 2 * f + 1
-  /\ \A p \in w.prepared :
-       /\ p.v < w.v
-       /\ p.n > w.stable
-       /\ p.n <= w.stable + window
-       /\ primary(p.v) = primary(p.v)
-       /\ LET rec2 == [v |-> p.v, n |-> p.n, m |-> p.m]
-          IN  rec2 \in SeenPrePrepareAudited(self, primary(p.v), {self})
-       /\ R \ {primary(p.v)} = R \ {primary(p.v)}
-       /\ IsPositive(2 * f)
-       /\ LET rec3 == [v |-> p.v, n |-> p.n, m |-> p.m]
-          IN  Cardinality({by2 \in R \ {primary(p.v)} :
-                             rec3 \in SeenPrepareAudited(self, by2, {self})})
-              >= 2 * f
+  /\ ~(\E keyed \in {<<<<p.v,
+                         p.n,
+                         {<<part, <<p.m[part].client, p.m[part].stamp, p.m[part].op>>>>
+                            : part \in DOMAIN p.m}>>,
+                       p>>
+                       : p \in w.prepared} :
+         LET p == keyed[2]
+         IN  ~(/\ p.v < w.v
+               /\ p.n > w.stable
+               /\ p.n <= w.stable + window
+               /\ primary(p.v) = primary(p.v)
+               /\ LET rec2 == [v |-> p.v, n |-> p.n, m |-> p.m]
+                  IN  rec2 \in SeenPrePrepareAudited(self, primary(p.v), {self})
+               /\ R \ {primary(p.v)} = R \ {primary(p.v)}
+               /\ IsPositive(2 * f)
+               /\ LET rec3 == [v |-> p.v, n |-> p.n, m |-> p.m]
+                  IN  Cardinality({by2 \in R \ {primary(p.v)} :
+                                     rec3 \in SeenPrepareAudited(self, by2, {self})})
+                      >= 2 * f))
 
 Assign(self) ==  \* PbftLowestView.mommie:103
   /\ self \notin byz
@@ -642,6 +648,9 @@ Assign(self) ==  \* PbftLowestView.mommie:103
 
 AcceptPrePrepare(self) ==  \* PbftLowestView.mommie:117
   /\ self \notin byz
+  /\ (LET v_of_primary == view[self]
+      IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+     => primary(view[self]) # self
   /\ active[self]
   /\ \E c \in C :
        \E req \in SeenRequestAudited(self, c, {self}) :
@@ -783,7 +792,8 @@ Stabilise(self) ==  \* PbftLowestView.mommie:153
               /\ last' = [last EXCEPT ![self] = IF taken THEN k.d.last ELSE @]
               /\ answers' = [answers EXCEPT ![self] = IF taken THEN k.d.answers ELSE @]
               /\ accepted' = [accepted EXCEPT ![self] = [x \in {x \in DOMAIN @ : x[2] > k.n} |->
-                                                           @[x]]]
+                                                           @[x]]
+                                                        @@ <<>>]
               /\ prepared' = [prepared EXCEPT ![self] = {p \in @ : p.n > k.n}]
               /\ history' = [history EXCEPT ![self] = IF taken THEN history1 ELSE @]
               /\ answered' = (IF taken
@@ -891,6 +901,9 @@ JoinViewChange(self) ==  \* PbftLowestView.mommie:186
 AnnounceNewView(self) ==  \* PbftLowestView.mommie:191
   /\ self \notin byz
   /\ ~active[self]
+  /\ (LET v_of_primary == view[self]
+      IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+     => primary(view[self]) = self
   /\ IsPositive(2 * f + 1) = TRUE
   /\ (\E by \in Decisive(R, 2 * f + 1) :
         {rec \in Candidates4_ViewChange(by, self) : rec.v = view[self] /\ valid(self, rec)} # {})

@@ -115,7 +115,7 @@ pick(ps, n) ==  \* PbftUnboundPrimary.mommie:38
 
 choose(certs, lo) ==  \* PbftUnboundPrimary.mommie:42
   LET ps == UNION {{p \in certs[i] : p.n > lo} : i \in DOMAIN certs}
-  IN  [n \in lo + 1..Max({lo} \cup {p.n : p \in ps}) |-> pick(ps, n)]
+  IN  [n \in lo + 1..Max({lo} \cup {p.n : p \in ps}) |-> pick(ps, n)] @@ <<>>
 
 ASSUME Cardinality(R) = 3 * f + 1 /\ f >= 1 /\ period >= 1 /\ window >= 1  \* PbftUnboundPrimary.mommie:11
 
@@ -619,19 +619,25 @@ valid(self, w) ==  \* PbftUnboundPrimary.mommie:84
         /\ LET rec == [n |-> w.stable, d |-> w.d]
            IN  Cardinality({by \in R : rec \in SeenCheckpointAudited(self, by, {self})})
                >= 2 * f + 1
-  /\ \A p \in w.prepared :
-       /\ p.v < w.v
-       /\ p.n > w.stable
-       /\ p.n <= w.stable + window
-       /\ primary(p.v) = primary(p.v)
-       /\ LET rec2 == [v |-> p.v, n |-> p.n, m |-> p.m]
-          IN  rec2 \in SeenPrePrepareAudited(self, primary(p.v), {self})
-       /\ R \ {primary(p.v)} = R \ {primary(p.v)}
-       /\ IsPositive(2 * f)
-       /\ LET rec3 == [v |-> p.v, n |-> p.n, m |-> p.m]
-          IN  Cardinality({by2 \in R \ {primary(p.v)} :
-                             rec3 \in SeenPrepareAudited(self, by2, {self})})
-              >= 2 * f
+  /\ ~(\E keyed \in {<<<<p.v,
+                         p.n,
+                         {<<part, <<p.m[part].client, p.m[part].stamp, p.m[part].op>>>>
+                            : part \in DOMAIN p.m}>>,
+                       p>>
+                       : p \in w.prepared} :
+         LET p == keyed[2]
+         IN  ~(/\ p.v < w.v
+               /\ p.n > w.stable
+               /\ p.n <= w.stable + window
+               /\ primary(p.v) = primary(p.v)
+               /\ LET rec2 == [v |-> p.v, n |-> p.n, m |-> p.m]
+                  IN  rec2 \in SeenPrePrepareAudited(self, primary(p.v), {self})
+               /\ R \ {primary(p.v)} = R \ {primary(p.v)}
+               /\ IsPositive(2 * f)
+               /\ LET rec3 == [v |-> p.v, n |-> p.n, m |-> p.m]
+                  IN  Cardinality({by2 \in R \ {primary(p.v)} :
+                                     rec3 \in SeenPrepareAudited(self, by2, {self})})
+                      >= 2 * f))
 
 Assign(self) ==  \* PbftUnboundPrimary.mommie:102
   /\ self \notin byz
@@ -661,6 +667,9 @@ Assign(self) ==  \* PbftUnboundPrimary.mommie:102
 
 AcceptPrePrepare(self) ==  \* PbftUnboundPrimary.mommie:116
   /\ self \notin byz
+  /\ (LET v_of_primary == view[self]
+      IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+     => primary(view[self]) # self
   /\ active[self]
   /\ \E c \in C :
        \E req \in SeenRequestAudited(self, c, {self}) :
@@ -802,7 +811,8 @@ Stabilise(self) ==  \* PbftUnboundPrimary.mommie:152
               /\ last' = [last EXCEPT ![self] = IF taken THEN k.d.last ELSE @]
               /\ answers' = [answers EXCEPT ![self] = IF taken THEN k.d.answers ELSE @]
               /\ accepted' = [accepted EXCEPT ![self] = [x \in {x \in DOMAIN @ : x[2] > k.n} |->
-                                                           @[x]]]
+                                                           @[x]]
+                                                        @@ <<>>]
               /\ prepared' = [prepared EXCEPT ![self] = {p \in @ : p.n > k.n}]
               /\ history' = [history EXCEPT ![self] = IF taken THEN history1 ELSE @]
               /\ answered' = (IF taken
@@ -910,6 +920,9 @@ JoinViewChange(self) ==  \* PbftUnboundPrimary.mommie:185
 AnnounceNewView(self) ==  \* PbftUnboundPrimary.mommie:190
   /\ self \notin byz
   /\ ~active[self]
+  /\ (LET v_of_primary == view[self]
+      IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+     => primary(view[self]) = self
   /\ IsPositive(2 * f + 1) = TRUE
   /\ (\E by \in Decisive(R, 2 * f + 1) :
         {rec \in Candidates4_ViewChange(by, self) : rec.v = view[self] /\ valid(self, rec)} # {})
@@ -1061,6 +1074,6 @@ Agreement ==  \* PbftUnboundPrimary.mommie:233
 
 PreparedUnique ==  \* PbftUnboundPrimary.mommie:239
   \A r \in R \ byz, s \in R \ byz :
-    \A p \in prepared[r], o \in prepared[s] : (p.v = o.v /\ p.n = o.n) => p.m = o.m
+    \A p \in prepared[r] : \A o \in prepared[s] : (p.v = o.v /\ p.n = o.n) => p.m = o.m
 
 ==============================================================================

@@ -113,7 +113,7 @@ pick(ps, n) ==  \* PbftUncheckedCertificates.mommie:38
 
 choose(certs, lo) ==  \* PbftUncheckedCertificates.mommie:42
   LET ps == UNION {{p \in certs[i] : p.n > lo} : i \in DOMAIN certs}
-  IN  [n \in lo + 1..Max({lo} \cup {p.n : p \in ps}) |-> pick(ps, n)]
+  IN  [n \in lo + 1..Max({lo} \cup {p.n : p \in ps}) |-> pick(ps, n)] @@ <<>>
 
 ASSUME Cardinality(R) = 3 * f + 1 /\ f >= 1 /\ period >= 1 /\ window >= 1  \* PbftUncheckedCertificates.mommie:11
 
@@ -574,6 +574,9 @@ Assign(self) ==  \* PbftUncheckedCertificates.mommie:97
 
 AcceptPrePrepare(self) ==  \* PbftUncheckedCertificates.mommie:111
   /\ self \notin byz
+  /\ (LET v_of_primary == view[self]
+      IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+     => primary(view[self]) # self
   /\ active[self]
   /\ \E c \in C :
        \E req \in SeenRequestAudited(self, c, {self}) :
@@ -715,7 +718,8 @@ Stabilise(self) ==  \* PbftUncheckedCertificates.mommie:147
               /\ last' = [last EXCEPT ![self] = IF taken THEN k.d.last ELSE @]
               /\ answers' = [answers EXCEPT ![self] = IF taken THEN k.d.answers ELSE @]
               /\ accepted' = [accepted EXCEPT ![self] = [x \in {x \in DOMAIN @ : x[2] > k.n} |->
-                                                           @[x]]]
+                                                           @[x]]
+                                                        @@ <<>>]
               /\ prepared' = [prepared EXCEPT ![self] = {p \in @ : p.n > k.n}]
               /\ history' = [history EXCEPT ![self] = IF taken THEN history1 ELSE @]
               /\ answered' = (IF taken
@@ -978,6 +982,6 @@ Agreement ==  \* PbftUncheckedCertificates.mommie:232
 
 PreparedUnique ==  \* PbftUncheckedCertificates.mommie:238
   \A r \in R \ byz, s \in R \ byz :
-    \A p \in prepared[r], o \in prepared[s] : (p.v = o.v /\ p.n = o.n) => p.m = o.m
+    \A p \in prepared[r] : \A o \in prepared[s] : (p.v = o.v /\ p.n = o.n) => p.m = o.m
 
 ==============================================================================

@@ -114,7 +114,7 @@ pick(ps, n) ==  \* PbftUncheckedSnapshot.mommie:39
 
 choose(certs, lo) ==  \* PbftUncheckedSnapshot.mommie:43
   LET ps == UNION {{p \in certs[i] : p.n > lo} : i \in DOMAIN certs}
-  IN  [n \in lo + 1..Max({lo} \cup {p.n : p \in ps}) |-> pick(ps, n)]
+  IN  [n \in lo + 1..Max({lo} \cup {p.n : p \in ps}) |-> pick(ps, n)] @@ <<>>
 
 ASSUME Cardinality(R) = 3 * f + 1 /\ f >= 1 /\ period >= 1 /\ window >= 1  \* PbftUncheckedSnapshot.mommie:12
 
@@ -605,19 +605,25 @@ valid(self, w) ==  \* PbftUncheckedSnapshot.mommie:85
         /\ Cardinality({by \in R :
                           {rec \in Candidates1_Checkpoint(by, self, w) : rec.n = w.stable} # {}})
            >= 2 * f + 1
-  /\ \A p \in w.prepared :
-       /\ p.v < w.v
-       /\ p.n > w.stable
-       /\ p.n <= w.stable + window
-       /\ primary(p.v) = primary(p.v)
-       /\ LET rec2 == [v |-> p.v, n |-> p.n, m |-> p.m]
-          IN  rec2 \in SeenPrePrepareAudited(self, primary(p.v), {self})
-       /\ R \ {primary(p.v)} = R \ {primary(p.v)}
-       /\ IsPositive(2 * f)
-       /\ LET rec3 == [v |-> p.v, n |-> p.n, m |-> p.m]
-          IN  Cardinality({by2 \in R \ {primary(p.v)} :
-                             rec3 \in SeenPrepareAudited(self, by2, {self})})
-              >= 2 * f
+  /\ ~(\E keyed \in {<<<<p.v,
+                         p.n,
+                         {<<part, <<p.m[part].client, p.m[part].stamp, p.m[part].op>>>>
+                            : part \in DOMAIN p.m}>>,
+                       p>>
+                       : p \in w.prepared} :
+         LET p == keyed[2]
+         IN  ~(/\ p.v < w.v
+               /\ p.n > w.stable
+               /\ p.n <= w.stable + window
+               /\ primary(p.v) = primary(p.v)
+               /\ LET rec2 == [v |-> p.v, n |-> p.n, m |-> p.m]
+                  IN  rec2 \in SeenPrePrepareAudited(self, primary(p.v), {self})
+               /\ R \ {primary(p.v)} = R \ {primary(p.v)}
+               /\ IsPositive(2 * f)
+               /\ LET rec3 == [v |-> p.v, n |-> p.n, m |-> p.m]
+                  IN  Cardinality({by2 \in R \ {primary(p.v)} :
+                                     rec3 \in SeenPrepareAudited(self, by2, {self})})
+                      >= 2 * f))
 
 Assign(self) ==  \* PbftUncheckedSnapshot.mommie:103
   /\ self \notin byz
@@ -651,6 +657,9 @@ Assign(self) ==  \* PbftUncheckedSnapshot.mommie:103
 
 AcceptPrePrepare(self) ==  \* PbftUncheckedSnapshot.mommie:117
   /\ self \notin byz
+  /\ (LET v_of_primary == view[self]
+      IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+     => primary(view[self]) # self
   /\ active[self]
   /\ \E c \in C :
        \E req \in SeenRequestAudited(self, c, {self}) :
@@ -799,7 +808,8 @@ Stabilise(self) ==  \* PbftUncheckedSnapshot.mommie:153
               /\ answers' = [answers EXCEPT ![self] = IF taken THEN k.d.answers ELSE @]
               /\ Replica_accepted' = [Replica_accepted EXCEPT ![self] = [x \in {x \in DOMAIN @ :
                                                                                   x[2] > k.n} |->
-                                                                           @[x]]]
+                                                                           @[x]]
+                                                                        @@ <<>>]
               /\ prepared' = [prepared EXCEPT ![self] = {p \in @ : p.n > k.n}]
               /\ history' = [history EXCEPT ![self] = IF taken THEN history1 ELSE @]
               /\ answered' = (IF taken
@@ -910,6 +920,9 @@ JoinViewChange(self) ==  \* PbftUncheckedSnapshot.mommie:186
 AnnounceNewView(self) ==  \* PbftUncheckedSnapshot.mommie:191
   /\ self \notin byz
   /\ ~active[self]
+  /\ (LET v_of_primary == view[self]
+      IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+     => primary(view[self]) = self
   /\ IsPositive(2 * f + 1) = TRUE
   /\ (\E by \in Decisive(R, 2 * f + 1) :
         {rec \in Candidates5_ViewChange(by, self) : rec.v = view[self] /\ valid(self, rec)} # {})
@@ -1104,10 +1117,10 @@ Validity ==  \* PbftUncheckedSnapshot.mommie:247
 
 PreparedUnique ==  \* PbftUncheckedSnapshot.mommie:251
   \A r \in R \ byz, s \in R \ byz :
-    \A p \in prepared[r], o \in prepared[s] : (p.v = o.v /\ p.n = o.n) => p.m = o.m
+    \A p \in prepared[r] : \A o \in prepared[s] : (p.v = o.v /\ p.n = o.n) => p.m = o.m
 
 OneResult ==  \* PbftUncheckedSnapshot.mommie:254
   \A c \in C \ byz :
-    \A a \in Client_accepted[c], b \in Client_accepted[c] : a[1] = b[1] => a[2] = b[2]
+    \A a \in Client_accepted[c] : \A b \in Client_accepted[c] : a[1] = b[1] => a[2] = b[2]
 
 ==============================================================================

@@ -150,7 +150,7 @@ pick(ps, n) ==  \* Pbft.mommie:39
 
 choose(certs, lo) ==  \* Pbft.mommie:43
   LET ps == UNION {{p \in certs[i] : p.n > lo} : i \in DOMAIN certs}
-  IN  [n \in lo + 1..Max({lo} \cup {p.n : p \in ps}) |-> pick(ps, n)]
+  IN  [n \in lo + 1..Max({lo} \cup {p.n : p \in ps}) |-> pick(ps, n)] @@ <<>>
 
 ASSUME Cardinality(R) = 3 * f + 1 /\ f >= 1 /\ period >= 1 /\ window >= 1  \* Pbft.mommie:12
 
@@ -1124,23 +1124,30 @@ valid(self, heldPrePrepare, heldPrepare, heldCheckpoint, w) ==  \* Pbft.mommie:8
                                          : stm \in {stm \in heldCheckpoint :
                                                       stm.by = by /\ Covers(stm.aud, {self})}}})
                >= 2 * f + 1
-  /\ \A p \in w.prepared :
-       /\ p.v < w.v
-       /\ p.n > w.stable
-       /\ p.n <= w.stable + window
-       /\ primary(p.v) = primary(p.v)
-       /\ LET rec2 == [v |-> p.v, n |-> p.n, m |-> p.m]
-          IN  rec2 \in {stm2.rec
-                          : stm2 \in {stm2 \in heldPrePrepare :
-                                        stm2.by = primary(p.v) /\ Covers(stm2.aud, {self})}}
-       /\ R \ {primary(p.v)} = R \ {primary(p.v)}
-       /\ IsPositive(2 * f)
-       /\ LET rec3 == [v |-> p.v, n |-> p.n, m |-> p.m]
-          IN  Cardinality({by2 \in R \ {primary(p.v)} :
-                             rec3 \in {stm3.rec
-                                         : stm3 \in {stm3 \in heldPrepare :
-                                                       stm3.by = by2 /\ Covers(stm3.aud, {self})}}})
-              >= 2 * f
+  /\ ~(\E keyed \in {<<<<p.v,
+                         p.n,
+                         {<<part, <<p.m[part].client, p.m[part].stamp, p.m[part].op>>>>
+                            : part \in DOMAIN p.m}>>,
+                       p>>
+                       : p \in w.prepared} :
+         LET p == keyed[2]
+         IN  ~(/\ p.v < w.v
+               /\ p.n > w.stable
+               /\ p.n <= w.stable + window
+               /\ primary(p.v) = primary(p.v)
+               /\ LET rec2 == [v |-> p.v, n |-> p.n, m |-> p.m]
+                  IN  rec2 \in {stm2.rec
+                                  : stm2 \in {stm2 \in heldPrePrepare :
+                                                stm2.by = primary(p.v) /\ Covers(stm2.aud, {self})}}
+               /\ R \ {primary(p.v)} = R \ {primary(p.v)}
+               /\ IsPositive(2 * f)
+               /\ LET rec3 == [v |-> p.v, n |-> p.n, m |-> p.m]
+                  IN  Cardinality({by2 \in R \ {primary(p.v)} :
+                                     rec3 \in {stm3.rec
+                                                 : stm3 \in {stm3 \in heldPrepare :
+                                                               /\ stm3.by = by2
+                                                               /\ Covers(stm3.aud, {self})}}})
+                      >= 2 * f))
 
 Assign(self) ==  \* Pbft.mommie:103
   /\ self \notin byz
@@ -1224,6 +1231,9 @@ Assign(self) ==  \* Pbft.mommie:103
 
 AcceptPrePrepare(self) ==  \* Pbft.mommie:117
   /\ self \notin byz
+  /\ (LET v_of_primary == view[self]
+      IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+     => primary(view[self]) # self
   /\ active[self]
   /\ \E c \in C :
        \E req \in SeenRequestAudited(self, c, {self}) :
@@ -1564,7 +1574,8 @@ Stabilise(self) ==  \* Pbft.mommie:153
               /\ answers' = [answers EXCEPT ![self] = IF taken THEN k.d.answers ELSE @]
               /\ Replica_accepted' = [Replica_accepted EXCEPT ![self] = [x \in {x \in DOMAIN @ :
                                                                                   x[2] > k.n} |->
-                                                                           @[x]]]
+                                                                           @[x]]
+                                                                        @@ <<>>]
               /\ prepared' = [prepared EXCEPT ![self] = {p \in @ : p.n > k.n}]
               /\ history' = [history EXCEPT ![self] = IF taken THEN history1 ELSE @]
               /\ answered' = (IF taken
@@ -1927,6 +1938,9 @@ JoinViewChange(self) ==  \* Pbft.mommie:187
 AnnounceNewView(self) ==  \* Pbft.mommie:192
   /\ self \notin byz
   /\ ~active[self]
+  /\ (LET v_of_primary == view[self]
+      IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+     => primary(view[self]) = self
   /\ IsPositive(2 * f + 1) = TRUE
   /\ (\E by \in Decisive(R, 2 * f + 1) :
         {rec \in Candidates3_ViewChange(by, self) :
@@ -2563,7 +2577,11 @@ Work_Assign(self) ==
 
 \* The instances of AcceptPrePrepare that self owes once what is promised has arrived.
 Work_AcceptPrePrepare(self) ==
-  IF self \notin byz /\ active[self]
+  IF /\ self \notin byz
+     /\ (LET v_of_primary == view[self]
+         IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+        => primary(view[self]) # self
+     /\ active[self]
   THEN UNION {UNION {{<<pp, c, req>>
                         : pp \in {pp \in {stm2.rec
                                             : stm2 \in {stm2 \in knownPrePrepare[self]
@@ -2693,7 +2711,11 @@ Work_JoinViewChange(self) ==
 
 \* The instances of AnnounceNewView that self owes once what is promised has arrived.
 Work_AnnounceNewView(self) ==
-  IF self \notin byz /\ ~active[self]
+  IF /\ self \notin byz
+     /\ ~active[self]
+     /\ (LET v_of_primary == view[self]
+         IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+        => primary(view[self]) = self
   THEN IF IsPositive(2 * f + 1)
        THEN LET w == [v |-> view[self]]
             IN  UNION {UNION {IF primary(view[self]) = self THEN {<<w>>} ELSE {}
@@ -2906,7 +2928,11 @@ Owed_Assign(self) ==
 
 \* The instances of AcceptPrePrepare that self owes.
 Owed_AcceptPrePrepare(self) ==
-  IF self \notin byz /\ active[self]
+  IF /\ self \notin byz
+     /\ (LET v_of_primary == view[self]
+         IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+        => primary(view[self]) # self
+     /\ active[self]
   THEN UNION {UNION {{<<pp, c, req>>
                         : pp \in {pp \in {stm2.rec
                                             : stm2 \in {stm2 \in knownPrePrepare[self] :
@@ -3031,7 +3057,11 @@ Owed_JoinViewChange(self) ==
 
 \* The instances of AnnounceNewView that self owes.
 Owed_AnnounceNewView(self) ==
-  IF self \notin byz /\ ~active[self]
+  IF /\ self \notin byz
+     /\ ~active[self]
+     /\ (LET v_of_primary == view[self]
+         IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+        => primary(view[self]) = self
   THEN IF IsPositive(2 * f + 1)
        THEN LET w == [v |-> view[self]]
             IN  UNION {UNION {IF primary(view[self]) = self THEN {<<w>>} ELSE {}

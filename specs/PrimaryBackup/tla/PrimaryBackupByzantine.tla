@@ -215,7 +215,7 @@ Spec == Init /\ [][Next]_vars
 \* Properties.
 
 Agreement ==  \* PrimaryBackupByzantine.mommie:77
-  \A c \in C \ byz : \A a \in accepted[c], b \in accepted[c] : a.m = b.m => a.res = b.res
+  \A c \in C \ byz : \A a \in accepted[c] : \A b \in accepted[c] : a.m = b.m => a.res = b.res
 
 Validity ==  \* PrimaryBackupByzantine.mommie:79
   \A c \in C \ byz :

@@ -242,7 +242,7 @@ Spec == Init /\ [][Next]_vars
 \* Properties.
 
 Agreement ==  \* PrimaryBackupRepaired.mommie:87
-  \A c \in C \ byz : \A a \in accepted[c], b \in accepted[c] : a.m = b.m => a.res = b.res
+  \A c \in C \ byz : \A a \in accepted[c] : \A b \in accepted[c] : a.m = b.m => a.res = b.res
 
 Validity ==  \* PrimaryBackupRepaired.mommie:89
   \A c \in C \ byz :

@@ -228,6 +228,7 @@ Append_(self) ==  \* Raft.mommie:85
              /\ leader' = [leader EXCEPT ![self] = IF taken THEN FALSE ELSE @]
              /\ log' = [log EXCEPT ![self] = IF taken2
                                              THEN [j \in 1..i |-> IF j = i THEN m.entry ELSE @[j]]
+                                                  @@ <<>>
                                              ELSE @]
              /\ publishedAppended' = publishedAppended
                                      \cup {[by |-> self,
@@ -301,9 +302,11 @@ LogMatching ==  \* Raft.mommie:116
 LeaderCompleteness ==  \* Raft.mommie:120
   \A l \in S :
     leader[l]
-    => (\A k \in {stm.rec : stm \in publishedCommitted} :
-          k.term < currentTerm[l]
-          => (k.index \in DOMAIN log[l] /\ log[l][k.index].term = k.entryTerm))
+    => ~(\E keyed \in {<<<<k.term, k.index, k.entryTerm>>, k>>
+                         : k \in {stm.rec : stm \in publishedCommitted}} :
+           LET k == keyed[2]
+           IN  ~(k.term < currentTerm[l]
+                 => (k.index \in DOMAIN log[l] /\ log[l][k.index].term = k.entryTerm)))
 
 StateMachineSafety ==  \* Raft.mommie:125
   \A a \in S, b \in S : \A i \in 1..Min({commitIndex[a], commitIndex[b]}) : log[a][i] = log[b][i]

@@ -228,6 +228,7 @@ Append_(self) ==  \* RaftCommitsOldTerm.mommie:84
              /\ leader' = [leader EXCEPT ![self] = IF taken THEN FALSE ELSE @]
              /\ log' = [log EXCEPT ![self] = IF taken2
                                              THEN [j \in 1..i |-> IF j = i THEN m.entry ELSE @[j]]
+                                                  @@ <<>>
                                              ELSE @]
              /\ publishedAppended' = publishedAppended
                                      \cup {[by |-> self,

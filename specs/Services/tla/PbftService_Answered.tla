@@ -177,6 +177,7 @@ requests(batch) == {batch[i + 1] : i \in 0..Len(batch) - 1}  \* PbftService.momm
 highest(reports, low) ==  \* PbftService.mommie:65
   [n \in UNION {{k \in DOMAIN m : k > low} : m \in reports} |->
      Max({Get(m, n, -1) : m \in reports})]
+  @@ <<>>
 
 ASSUME Cardinality(R) = 3 * f + 1 /\ f >= 1  \* PbftService.mommie:19
 
@@ -821,16 +822,19 @@ Accept(self) ==  \* PbftService.mommie:85
 ------------------------------------------------------------------------------
 \* NODE Replica
 
-report(self) == [n \in DOMAIN prepared[self] |-> prepared[self][n].v]  \* PbftService.mommie:138
+report(self) ==  \* PbftService.mommie:138
+  [n \in DOMAIN prepared[self] |-> prepared[self][n].v] @@ <<>>
 
 \* A request that was executed may be retired by now. It needs no evidence, since it will be skipped.
 isValid(self, heldRequest, batch) ==  \* PbftService.mommie:141
   /\ Len(batch) >= 1
   /\ Len(batch) <= batchSize
-  /\ \A q \in requests(batch) :
-       \/ q.stamp <= last[self][q.client]
-       \/ q \in {stm.rec
-                   : stm \in {stm \in heldRequest : stm.by = q.client /\ Covers(stm.aud, {self})}}
+  /\ ~(\E keyed \in {<<<<q.client, q.stamp, q.op>>, q>> : q \in requests(batch)} :
+         LET q == keyed[2]
+         IN  ~(\/ q.stamp <= last[self][q.client]
+               \/ q \in {stm.rec
+                           : stm \in {stm \in heldRequest :
+                                        stm.by = q.client /\ Covers(stm.aud, {self})}}))
 
 \* Whether every certificate that w reports is proved or cannot matter.
 isProved(self, heldPrepare, w) ==  \* PbftService.mommie:147
@@ -1379,7 +1383,8 @@ Stabilise(self) ==  \* PbftService.mommie:281
                            (stm12.by = self \/ self \in stm12.to) /\ stm12.rec.n < n_2}
                   IN  /\ voted' = [voted EXCEPT ![self] = Max({@, k.n})]
                       /\ prepared' = [prepared EXCEPT ![self] = [n \in {n \in DOMAIN @ : n > k.n} |->
-                                                                   @[n]]]
+                                                                   @[n]]
+                                                                @@ <<>>]
                       /\ stable' = [stable EXCEPT ![self] = k.n]
                       /\ floor' = [floor EXCEPT ![self] = Max({@, n_2})]
                       /\ horizon' = [horizon EXCEPT ![self] = Max({@, n_2})]
@@ -1490,7 +1495,7 @@ Transfer(self) ==  \* PbftService.mommie:293
                                                                                            res |-> k.answers[c]]])
                                                                 ELSE before.retiredReply]
                            IN  each[members]
-                         last1 == [c \in C |-> Max({last[self][c], Get(k.last, c, 0)})]
+                         last1 == [c \in C |-> Max({last[self][c], Get(k.last, c, 0)})] @@ <<>>
                          retiring ==
                            {stm2 \in publishedRequest :
                               /\ \/ stm2.by = self
@@ -2254,6 +2259,9 @@ Leave(self) ==  \* PbftService.mommie:366
 AnnounceNewView(self) ==  \* PbftService.mommie:389
   /\ self \notin byz
   /\ ~active[self]
+  /\ (LET v_of_primary == view[self]
+      IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+     => primary(view[self]) = self
   /\ IsPositive(2 * f + 1) = TRUE
   /\ LET w == [v |-> view[self]]
      IN  \E q \in {some \in SUBSET {by \in R :
@@ -2380,6 +2388,9 @@ AnnounceNewView(self) ==  \* PbftService.mommie:389
 EnterNewView(self) ==  \* PbftService.mommie:405
   /\ self \notin byz
   /\ ~active[self]
+  /\ (LET v_of_primary == view[self]
+      IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+     => primary(view[self]) # self
   /\ \E nv \in UNION {SentNewView(self, by) : by \in Principals} :
        /\ nv.v = view[self]
        /\ nv \in SentNewView(self, primary(nv.v))
@@ -3040,7 +3051,11 @@ Work_Echo(self) ==
 
 \* The instances of AnnounceNewView that self owes once what is promised has arrived.
 Work_AnnounceNewView(self) ==
-  IF self \notin byz /\ ~active[self]
+  IF /\ self \notin byz
+     /\ ~active[self]
+     /\ (LET v_of_primary == view[self]
+         IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+        => primary(view[self]) = self
   THEN IF IsPositive(2 * f + 1)
        THEN LET w == [v |-> view[self]]
             IN  UNION {UNION {IF <<w>> \notin fired_AnnounceNewView[self]
@@ -3082,7 +3097,11 @@ Work_AnnounceNewView(self) ==
 
 \* The instances of EnterNewView that self owes once what is promised has arrived.
 Work_EnterNewView(self) ==
-  IF self \notin byz /\ ~active[self]
+  IF /\ self \notin byz
+     /\ ~active[self]
+     /\ (LET v_of_primary == view[self]
+         IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+        => primary(view[self]) # self
   THEN UNION {LET w == [v |-> nv.v]
               IN  IF Cardinality({by \in R :
                                     {rec \in {stm3.rec
@@ -3392,7 +3411,11 @@ Owed_Echo(self) ==
 
 \* The instances of AnnounceNewView that self owes.
 Owed_AnnounceNewView(self) ==
-  IF self \notin byz /\ ~active[self]
+  IF /\ self \notin byz
+     /\ ~active[self]
+     /\ (LET v_of_primary == view[self]
+         IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+        => primary(view[self]) = self
   THEN IF IsPositive(2 * f + 1)
        THEN LET w == [v |-> view[self]]
             IN  UNION {UNION {IF <<w>> \notin fired_AnnounceNewView[self]
@@ -3428,7 +3451,11 @@ Owed_AnnounceNewView(self) ==
 
 \* The instances of EnterNewView that self owes.
 Owed_EnterNewView(self) ==
-  IF self \notin byz /\ ~active[self]
+  IF /\ self \notin byz
+     /\ ~active[self]
+     /\ (LET v_of_primary == view[self]
+         IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+        => primary(view[self]) # self
   THEN UNION {LET w == [v |-> nv.v]
               IN  IF Cardinality({by \in R :
                                     {rec \in {stm3.rec

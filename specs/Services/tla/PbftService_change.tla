@@ -141,6 +141,7 @@ requests(batch) == {batch[i + 1] : i \in 0..Len(batch) - 1}  \* PbftService.momm
 highest(reports, low) ==  \* PbftService.mommie:65
   [n \in UNION {{k \in DOMAIN m : k > low} : m \in reports} |->
      Max({Get(m, n, -1) : m \in reports})]
+  @@ <<>>
 
 ASSUME Cardinality(R) = 3 * f + 1 /\ f >= 1  \* PbftService.mommie:19
 
@@ -198,6 +199,10 @@ LiesRequest ==  \* PbftService.mommie:33
 LiesCommit ==  \* PbftService.mommie:39
   [v : Ints, n : Ints, batch : UpToOne(LiesRequest)] \cup {stm.rec : stm \in publishedCommit}
 
+\* What a liar can say about Forward: the universe of the MODEL, and what it saw.
+LiesForward ==  \* PbftService.mommie:36
+  [v : Ints, client : C, stamp : Ints] \cup {stm.rec : stm \in publishedForward}
+
 \* What a liar can say about NewView: the universe of the MODEL, and what it saw.
 LiesNewView ==  \* PbftService.mommie:49
   {lie \in [v : Ints, locked : PartialMaps(Ints, Ints)] : MayLieNewView(lie)}
@@ -226,6 +231,22 @@ LiesViewChange ==  \* PbftService.mommie:47
 ------------------------------------------------------------------------------
 \* What is available, and what is held.
 
+\* The Forward records that i shows to n as a verifier or an auditor.
+SeenForward(n2, i2) ==
+  IF i2 \in byz
+  THEN LiesForward
+  ELSE {stm.rec
+          : stm \in {stm \in publishedForward :
+                       stm.by = i2 /\ (n2 \in stm.to \/ n2 \in stm.aud \/ ANYONE \in stm.aud)}}
+
+\* The Prepare records that i shows to n as a verifier or an auditor.
+SeenPrepare(n2, i2) ==
+  IF i2 \in byz
+  THEN LiesPrepare
+  ELSE {stm.rec
+          : stm \in {stm \in publishedPrepare :
+                       stm.by = i2 /\ (n2 \in stm.to \/ n2 \in stm.aud \/ ANYONE \in stm.aud)}}
+
 \* The Prepare records that i shows to n as a verifier or an auditor, auditable by all of B.
 SeenPrepareAudited(n2, i2, B) ==
   IF i2 \in byz
@@ -235,6 +256,22 @@ SeenPrepareAudited(n2, i2, B) ==
                        /\ stm.by = i2
                        /\ n2 \in stm.to \/ n2 \in stm.aud \/ ANYONE \in stm.aud
                        /\ Covers(stm.aud, B)}}
+
+\* The Reply records that i shows to n as a verifier or an auditor.
+SeenReply(n2, i2) ==
+  IF i2 \in byz
+  THEN LiesReply
+  ELSE {stm.rec
+          : stm \in {stm \in publishedReply :
+                       stm.by = i2 /\ (n2 \in stm.to \/ n2 \in stm.aud \/ ANYONE \in stm.aud)}}
+
+\* The Request records that i shows to n as a verifier or an auditor.
+SeenRequest(n2, i2) ==
+  IF i2 \in byz
+  THEN LiesRequest
+  ELSE {stm.rec
+          : stm \in {stm \in publishedRequest :
+                       stm.by = i2 /\ (n2 \in stm.to \/ n2 \in stm.aud \/ ANYONE \in stm.aud)}}
 
 \* The Request records that i shows to n as a verifier or an auditor, auditable by all of B.
 SeenRequestAudited(n2, i2, B) ==
@@ -342,7 +379,22 @@ Candidates2_Prepare(by, self) ==  \* PbftService.mommie:239
            \cup {stm.rec : stm \in publishedPrepare}
 
 \* The Prepare records that this pattern has to try; a liar's are built field by field.
-Candidates3_Prepare(by2, k, self, w_prepared) ==  \* PbftService.mommie:153
+Candidates3_Prepare(by2, self) ==  \* PbftService.mommie:385
+  IF by2 \notin byz
+  THEN SeenPrepare(self, by2)
+  ELSE LET each_old_n ==
+             {old_n \in Ints : MayLiePrepare_n(old_n) /\ old_n \in DOMAIN prepared[self]}
+           each_old_v == {old_v \in Ints : MayLiePrepare_v(old_v)}
+           each_old_batch == {old_batch \in UpToOne(LiesRequest) : MayLiePrepare_batch(old_batch)}
+       IN  {lie \in UNION {UNION {{[v |-> old_v, n |-> old_n, batch |-> old_batch]
+                                     : old_batch \in each_old_batch}
+                                    : old_v \in each_old_v}
+                             : old_n \in each_old_n} :
+              MayLiePrepare(lie)}
+           \cup {stm.rec : stm \in publishedPrepare}
+
+\* The Prepare records that this pattern has to try; a liar's are built field by field.
+Candidates4_Prepare(by2, k, self, w_prepared) ==  \* PbftService.mommie:153
   IF by2 \notin byz
   THEN SeenPrepareAudited(self, by2, R)
   ELSE LET each_lie_v == {lie_v \in {w_prepared[k]} \cap Ints : MayLiePrepare_v(lie_v)}
@@ -356,7 +408,7 @@ Candidates3_Prepare(by2, k, self, w_prepared) ==  \* PbftService.mommie:153
            \cup {stm.rec : stm \in publishedPrepare}
 
 \* The ViewChange records that this pattern has to try; a liar's are built field by field.
-Candidates4_ViewChange(by, self) ==  \* PbftService.mommie:390
+Candidates5_ViewChange(by, self) ==  \* PbftService.mommie:390
   IF by \notin byz
   THEN SentViewChangeAudited(self, by, R)
   ELSE LET each_w_v == {w_v \in {view[self]} \cap Ints : ~active[self]}
@@ -372,7 +424,7 @@ Candidates4_ViewChange(by, self) ==  \* PbftService.mommie:390
                      \/ /\ w_prepared[k] < w_v
                         /\ w_prepared[k] = w_prepared[k]
                         /\ IsPositive(2 * f + 1)
-                        /\ \E rec2 \in UNION {Candidates3_Prepare(by2, k, self, w_prepared)
+                        /\ \E rec2 \in UNION {Candidates4_Prepare(by2, k, self, w_prepared)
                                                 : by2 \in Decisive(R, 2 * f + 1)} :
                              /\ rec2.v = w_prepared[k]
                              /\ rec2.n = k
@@ -386,7 +438,7 @@ Candidates4_ViewChange(by, self) ==  \* PbftService.mommie:390
            \cup {stm2.rec : stm2 \in publishedViewChange}
 
 \* The ViewChange records that this pattern has to try; a liar's are built field by field.
-Candidates5_ViewChange(by2, nv, self) ==  \* PbftService.mommie:407
+Candidates6_ViewChange(by2, nv, self) ==  \* PbftService.mommie:407
   IF by2 \notin byz
   THEN SeenViewChangeAudited(self, by2, {self})
   ELSE LET each_w_v == {nv.v} \cap Ints
@@ -533,14 +585,16 @@ Accept(self) ==  \* PbftService.mommie:85
 ------------------------------------------------------------------------------
 \* NODE Replica
 
-report(self) == [n \in DOMAIN prepared[self] |-> prepared[self][n].v]  \* PbftService.mommie:138
+report(self) ==  \* PbftService.mommie:138
+  [n \in DOMAIN prepared[self] |-> prepared[self][n].v] @@ <<>>
 
 \* A request that was executed may be retired by now. It needs no evidence, since it will be skipped.
 isValid(self, batch) ==  \* PbftService.mommie:141
   /\ Len(batch) >= 1
   /\ Len(batch) <= batchSize
-  /\ \A q \in requests(batch) :
-       q.stamp <= last[self][q.client] \/ q \in SeenRequestAudited(self, q.client, {self})
+  /\ ~(\E keyed \in {<<<<q.client, q.stamp, q.op>>, q>> : q \in requests(batch)} :
+         LET q == keyed[2]
+         IN  ~(q.stamp <= last[self][q.client] \/ q \in SeenRequestAudited(self, q.client, {self})))
 
 \* Whether every certificate that w reports is proved or cannot matter.
 isProved(self, w) ==  \* PbftService.mommie:147
@@ -765,42 +819,76 @@ Execute(self) ==  \* PbftService.mommie:255
                                     : before \in each[i2 - 1]}
                 IN  each[Len(elements)]
           IN  \E folded \in outcomes :
-                LET unsaved1 == unsaved[self] + Len(k.batch)
-                    taken3 == unsaved1 >= period
-                    answers1 == folded.answers
-                    applied1 == k.n
-                    last12 == folded.last
-                IN  /\ fired_Execute' = [fired_Execute EXCEPT ![self] = @ \cup {<<k>>}]
-                    /\ backoff' = [backoff EXCEPT ![self] = 1]
-                    /\ applied' = [applied EXCEPT ![self] = IF taken3 THEN applied1 ELSE k.n]
-                    /\ last' = [last EXCEPT ![self] = IF taken3 THEN last12 ELSE folded.last]
-                    /\ answers' = [answers EXCEPT ![self] = IF taken3
-                                                            THEN answers1
-                                                            ELSE folded.answers]
-                    /\ unsaved' = [unsaved EXCEPT ![self] = IF taken3 THEN 0 ELSE unsaved1]
-                    /\ history' = [history EXCEPT ![self] = folded.history]
-                    /\ answered_' = folded.answered_
-                    /\ publishedCheckpoint' = (IF taken3
-                                               THEN publishedCheckpoint
-                                                    \cup {[by |-> self,
-                                                           to |-> R,
-                                                           aud |-> {},
-                                                           rec |-> [n |-> applied1,
-                                                                    app |-> snapshot(folded.history),
-                                                                    last |-> last12,
-                                                                    answers |-> answers1,
-                                                                    unsaved |-> 0]]}
-                                               ELSE publishedCheckpoint)
-                    /\ publishedReply' = folded.publishedReply
-                    /\ executeAnswers' = folded.executeAnswers
-                    /\ UNCHANGED <<byz, externs, answered, open, asked, accepted, calls_submit,
-                                   view, active, locked, voted, votes, prepared, suspected, queue,
-                                   queued, forwarded, stable, floor, horizon, fired_Enqueue,
-                                   fired_Prepared, fired_Transfer, fired_ForwardRequest,
-                                   fired_Leave, fired_AnnounceNewView, fired_EnterNewView,
-                                   publishedRequest, publishedForward, publishedPrepare,
-                                   publishedCommit, publishedStable, publishedSuspect,
-                                   publishedViewChange, publishedNewView>>
+                LET last12 == folded.last
+                IN  /\ {TRUE
+                          : old \in {old \in UNION {SeenRequest(self, by2) : by2 \in Principals} :
+                                       old.stamp <= last12[old.client]}}
+                       = {TRUE
+                            : old \in {old \in UNION {SeenRequest(self, by2) : by2 \in Principals} :
+                                         old.stamp <= last12[old.client]}}
+                    /\ {stm \in publishedRequest :
+                          stm.by = self /\ stm.rec.stamp <= last12[stm.rec.client]}
+                       = {stm \in publishedRequest :
+                            stm.by = self /\ stm.rec.stamp <= last12[stm.rec.client]}
+                    /\ {TRUE
+                          : old \in {old \in UNION {SeenForward(self, by3) : by3 \in Principals} :
+                                       old.stamp <= last12[old.client]}}
+                       = {TRUE
+                            : old \in {old \in UNION {SeenForward(self, by3) : by3 \in Principals} :
+                                         old.stamp <= last12[old.client]}}
+                    /\ {stm2 \in publishedForward :
+                          stm2.by = self /\ stm2.rec.stamp <= last12[stm2.rec.client]}
+                       = {stm2 \in publishedForward :
+                            stm2.by = self /\ stm2.rec.stamp <= last12[stm2.rec.client]}
+                    /\ {TRUE
+                          : old \in {old \in SeenReply(self, self) : old.stamp < last12[old.client]}}
+                       = {TRUE
+                            : old \in {old \in SeenReply(self, self) :
+                                         old.stamp < last12[old.client]}}
+                    /\ {stm3 \in publishedReply :
+                          /\ stm3.by = self
+                          /\ stm3.by = self
+                          /\ stm3.rec.stamp < last12[stm3.rec.client]}
+                       = {stm3 \in publishedReply :
+                            /\ stm3.by = self
+                            /\ stm3.by = self
+                            /\ stm3.rec.stamp < last12[stm3.rec.client]}
+                    /\ LET unsaved1 == unsaved[self] + Len(k.batch)
+                           taken3 == unsaved1 >= period
+                           answers1 == folded.answers
+                           applied1 == k.n
+                       IN  /\ fired_Execute' = [fired_Execute EXCEPT ![self] = @ \cup {<<k>>}]
+                           /\ backoff' = [backoff EXCEPT ![self] = 1]
+                           /\ applied' = [applied EXCEPT ![self] = IF taken3 THEN applied1 ELSE k.n]
+                           /\ last' = [last EXCEPT ![self] = last12]
+                           /\ answers' = [answers EXCEPT ![self] = IF taken3
+                                                                   THEN answers1
+                                                                   ELSE folded.answers]
+                           /\ unsaved' = [unsaved EXCEPT ![self] = IF taken3 THEN 0 ELSE unsaved1]
+                           /\ history' = [history EXCEPT ![self] = folded.history]
+                           /\ answered_' = folded.answered_
+                           /\ publishedCheckpoint' = (IF taken3
+                                                      THEN publishedCheckpoint
+                                                           \cup {[by |-> self,
+                                                                  to |-> R,
+                                                                  aud |-> {},
+                                                                  rec |-> [n |-> applied1,
+                                                                           app |-> snapshot(folded.history),
+                                                                           last |-> last12,
+                                                                           answers |-> answers1,
+                                                                           unsaved |-> 0]]}
+                                                      ELSE publishedCheckpoint)
+                           /\ publishedReply' = folded.publishedReply
+                           /\ executeAnswers' = folded.executeAnswers
+                           /\ UNCHANGED <<byz, externs, answered, open, asked, accepted,
+                                          calls_submit, view, active, locked, voted, votes,
+                                          prepared, suspected, queue, queued, forwarded, stable,
+                                          floor, horizon, fired_Enqueue, fired_Prepared,
+                                          fired_Transfer, fired_ForwardRequest, fired_Leave,
+                                          fired_AnnounceNewView, fired_EnterNewView,
+                                          publishedRequest, publishedForward, publishedPrepare,
+                                          publishedCommit, publishedStable, publishedSuspect,
+                                          publishedViewChange, publishedNewView>>
 
 Stabilise(self) ==  \* PbftService.mommie:281
   /\ self \notin byz
@@ -812,7 +900,8 @@ Stabilise(self) ==  \* PbftService.mommie:281
        /\ k.n <= applied[self]
        /\ LET n_2 == k.n
           IN  /\ voted' = [voted EXCEPT ![self] = Max({@, k.n})]
-              /\ prepared' = [prepared EXCEPT ![self] = [n \in {n \in DOMAIN @ : n > k.n} |-> @[n]]]
+              /\ prepared' = [prepared EXCEPT ![self] = [n \in {n \in DOMAIN @ : n > k.n} |-> @[n]]
+                                                        @@ <<>>]
               /\ stable' = [stable EXCEPT ![self] = k.n]
               /\ floor' = [floor EXCEPT ![self] = Max({@, n_2})]
               /\ horizon' = [horizon EXCEPT ![self] = Max({@, n_2})]
@@ -855,44 +944,76 @@ Transfer(self) ==  \* PbftService.mommie:293
                                                         res |-> k.answers[c]]]}
                                    ELSE before
                 IN  each[members]
-              history1 == restore(k.app)
-          IN  /\ fired_Transfer' = [fired_Transfer EXCEPT ![self] = @ \cup {<<k>>}]
-              /\ applied' = [applied EXCEPT ![self] = IF taken THEN k.n ELSE @]
-              /\ last' = [last EXCEPT ![self] = IF taken
-                                                THEN [c \in C |-> Max({@[c], Get(k.last, c, 0)})]
-                                                ELSE @]
-              /\ answers' = [answers EXCEPT ![self] = IF taken THEN k.answers ELSE @]
-              /\ unsaved' = [unsaved EXCEPT ![self] = IF taken THEN k.unsaved ELSE @]
-              /\ history' = [history EXCEPT ![self] = IF taken THEN history1 ELSE @]
-              /\ answered_' = (IF taken
-                               THEN [answered_ EXCEPT ![self] = @
-                                                                \cup (IF history1 = <<>>
-                                                                      THEN {}
-                                                                      ELSE {<<history1[Len(history1)][1],
-                                                                              SubSeq(history1,
-                                                                                     1,
-                                                                                     Len(history1)
-                                                                                     - 1),
-                                                                              history1[Len(history1)][2]>>})]
-                               ELSE answered_)
-              /\ publishedCheckpoint' = publishedCheckpoint
-                                        \cup {[by |-> self,
-                                               to |-> R,
-                                               aud |-> {},
-                                               rec |-> [n |-> k.n,
-                                                        app |-> k.app,
-                                                        last |-> k.last,
-                                                        answers |-> k.answers,
-                                                        unsaved |-> k.unsaved]]}
-              /\ publishedReply' = (IF taken THEN folded ELSE publishedReply)
-              /\ UNCHANGED <<byz, externs, executeAnswers, answered, open, asked, accepted,
-                             calls_submit, view, active, locked, voted, votes, prepared, suspected,
-                             backoff, queue, queued, forwarded, stable, floor, horizon,
-                             fired_Enqueue, fired_Prepared, fired_Execute, fired_ForwardRequest,
-                             fired_Leave, fired_AnnounceNewView, fired_EnterNewView,
-                             publishedRequest, publishedForward, publishedPrepare, publishedCommit,
-                             publishedStable, publishedSuspect, publishedViewChange,
-                             publishedNewView>>
+              last1 == [c \in C |-> Max({last[self][c], Get(k.last, c, 0)})] @@ <<>>
+          IN  /\ taken
+                 => {TRUE
+                       : old \in {old \in UNION {SeenRequest(self, by2) : by2 \in Principals} :
+                                    old.stamp <= last1[old.client]}}
+                    = {TRUE
+                         : old \in {old \in UNION {SeenRequest(self, by2) : by2 \in Principals} :
+                                      old.stamp <= last1[old.client]}}
+              /\ taken
+                 => {stm \in publishedRequest :
+                       stm.by = self /\ stm.rec.stamp <= last1[stm.rec.client]}
+                    = {stm \in publishedRequest :
+                         stm.by = self /\ stm.rec.stamp <= last1[stm.rec.client]}
+              /\ taken
+                 => {TRUE
+                       : old \in {old \in UNION {SeenForward(self, by3) : by3 \in Principals} :
+                                    old.stamp <= last1[old.client]}}
+                    = {TRUE
+                         : old \in {old \in UNION {SeenForward(self, by3) : by3 \in Principals} :
+                                      old.stamp <= last1[old.client]}}
+              /\ taken
+                 => {stm2 \in publishedForward :
+                       stm2.by = self /\ stm2.rec.stamp <= last1[stm2.rec.client]}
+                    = {stm2 \in publishedForward :
+                         stm2.by = self /\ stm2.rec.stamp <= last1[stm2.rec.client]}
+              /\ taken
+                 => {TRUE : old \in {old \in SeenReply(self, self) : old.stamp < last1[old.client]}}
+                    = {TRUE
+                         : old \in {old \in SeenReply(self, self) : old.stamp < last1[old.client]}}
+              /\ taken
+                 => {stm3 \in publishedReply :
+                       stm3.by = self /\ stm3.by = self /\ stm3.rec.stamp < last1[stm3.rec.client]}
+                    = {stm3 \in publishedReply :
+                         stm3.by = self /\ stm3.by = self /\ stm3.rec.stamp < last1[stm3.rec.client]}
+              /\ LET history1 == restore(k.app)
+                 IN  /\ fired_Transfer' = [fired_Transfer EXCEPT ![self] = @ \cup {<<k>>}]
+                     /\ applied' = [applied EXCEPT ![self] = IF taken THEN k.n ELSE @]
+                     /\ last' = [last EXCEPT ![self] = IF taken THEN last1 ELSE @]
+                     /\ answers' = [answers EXCEPT ![self] = IF taken THEN k.answers ELSE @]
+                     /\ unsaved' = [unsaved EXCEPT ![self] = IF taken THEN k.unsaved ELSE @]
+                     /\ history' = [history EXCEPT ![self] = IF taken THEN history1 ELSE @]
+                     /\ answered_' = (IF taken
+                                      THEN [answered_ EXCEPT ![self] = @
+                                                                       \cup (IF history1 = <<>>
+                                                                             THEN {}
+                                                                             ELSE {<<history1[Len(history1)][1],
+                                                                                     SubSeq(history1,
+                                                                                            1,
+                                                                                            Len(history1)
+                                                                                            - 1),
+                                                                                     history1[Len(history1)][2]>>})]
+                                      ELSE answered_)
+                     /\ publishedCheckpoint' = publishedCheckpoint
+                                               \cup {[by |-> self,
+                                                      to |-> R,
+                                                      aud |-> {},
+                                                      rec |-> [n |-> k.n,
+                                                               app |-> k.app,
+                                                               last |-> k.last,
+                                                               answers |-> k.answers,
+                                                               unsaved |-> k.unsaved]]}
+                     /\ publishedReply' = (IF taken THEN folded ELSE publishedReply)
+                     /\ UNCHANGED <<byz, externs, executeAnswers, answered, open, asked, accepted,
+                                    calls_submit, view, active, locked, voted, votes, prepared,
+                                    suspected, backoff, queue, queued, forwarded, stable, floor,
+                                    horizon, fired_Enqueue, fired_Prepared, fired_Execute,
+                                    fired_ForwardRequest, fired_Leave, fired_AnnounceNewView,
+                                    fired_EnterNewView, publishedRequest, publishedForward,
+                                    publishedPrepare, publishedCommit, publishedStable,
+                                    publishedSuspect, publishedViewChange, publishedNewView>>
 
 NoticeLag(self) ==  \* PbftService.mommie:312
   /\ self \notin byz
@@ -1082,7 +1203,22 @@ Leave(self) ==  \* PbftService.mommie:366
        /\ s.v >= view[self]
        /\ s.v <= suspected[self]
        /\ LET view1 == s.v + 1
-          IN  /\ fired_Leave' = [fired_Leave EXCEPT ![self] = @ \cup {<<s>>}]
+          IN  /\ {TRUE
+                    : old \in {old \in UNION {Candidates3_Prepare(by2, self) : by2 \in Principals} :
+                                 old.n \in DOMAIN prepared[self] /\ old.v < prepared[self][old.n].v}}
+                 = {TRUE
+                      : old \in {old \in UNION {Candidates3_Prepare(by2, self) : by2 \in Principals} :
+                                   /\ old.n \in DOMAIN prepared[self]
+                                   /\ old.v < prepared[self][old.n].v}}
+              /\ {stm2 \in publishedPrepare :
+                    /\ stm2.by = self
+                    /\ stm2.rec.n \in DOMAIN prepared[self]
+                    /\ stm2.rec.v < prepared[self][stm2.rec.n].v}
+                 = {stm2 \in publishedPrepare :
+                      /\ stm2.by = self
+                      /\ stm2.rec.n \in DOMAIN prepared[self]
+                      /\ stm2.rec.v < prepared[self][stm2.rec.n].v}
+              /\ fired_Leave' = [fired_Leave EXCEPT ![self] = @ \cup {<<s>>}]
               /\ view' = [view EXCEPT ![self] = view1]
               /\ active' = [active EXCEPT ![self] = FALSE]
               /\ locked' = [locked EXCEPT ![self] = <<>>]
@@ -1110,15 +1246,18 @@ Leave(self) ==  \* PbftService.mommie:366
 AnnounceNewView(self) ==  \* PbftService.mommie:389
   /\ self \notin byz
   /\ ~active[self]
+  /\ (LET v_of_primary == view[self]
+      IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+     => primary(view[self]) = self
   /\ IsPositive(2 * f + 1) = TRUE
   /\ LET w == [v |-> view[self]]
      IN  /\ (\E by \in Decisive(R, 2 * f + 1) :
-               {rec \in Candidates4_ViewChange(by, self) :
+               {rec \in Candidates5_ViewChange(by, self) :
                   rec.v = view[self] /\ ~active[self] /\ isProved(self, rec)}
                # {})
             = TRUE
          /\ \E q \in {some \in SUBSET {by \in R :
-                                         {rec \in Candidates4_ViewChange(by, self) :
+                                         {rec \in Candidates5_ViewChange(by, self) :
                                             /\ rec.v = view[self]
                                             /\ ~active[self]
                                             /\ isProved(self, rec)}
@@ -1126,7 +1265,7 @@ AnnounceNewView(self) ==  \* PbftService.mommie:389
                         Cardinality(some) = 2 * f + 1} :
               \E said \in Product([by \in q |->
                                      {[stable |-> rec.stable, prepared |-> rec.prepared]
-                                        : rec \in {rec \in Candidates4_ViewChange(by, self) :
+                                        : rec \in {rec \in Candidates5_ViewChange(by, self) :
                                                      /\ rec.v = view[self]
                                                      /\ ~active[self]
                                                      /\ isProved(self, rec)}}]) :
@@ -1161,18 +1300,21 @@ AnnounceNewView(self) ==  \* PbftService.mommie:389
 EnterNewView(self) ==  \* PbftService.mommie:405
   /\ self \notin byz
   /\ ~active[self]
+  /\ (LET v_of_primary == view[self]
+      IN  Cardinality(R) # 0 /\ Remainder(v_of_primary, Cardinality(R)) \in 0..Len(OrderR) - 1)
+     => primary(view[self]) # self
   /\ \E nv \in UNION {SentNewView(self, by) : by \in Principals} :
        /\ nv.v = view[self]
        /\ nv \in SentNewView(self, primary(nv.v))
        /\ IsPositive(2 * f + 1) = TRUE
        /\ LET w == [v |-> nv.v]
           IN  /\ (\E by2 \in Decisive(R, 2 * f + 1) :
-                    {rec \in Candidates5_ViewChange(by2, nv, self) :
+                    {rec \in Candidates6_ViewChange(by2, nv, self) :
                        rec.v = nv.v /\ isCovered(self, rec, nv.locked)}
                     # {})
                  = TRUE
               /\ Cardinality({by2 \in R :
-                                {rec \in Candidates5_ViewChange(by2, nv, self) :
+                                {rec \in Candidates6_ViewChange(by2, nv, self) :
                                    rec.v = nv.v /\ isCovered(self, rec, nv.locked)}
                                 # {}})
                  >= 2 * f + 1
@@ -1257,19 +1399,28 @@ Spec == Init /\ [][Next]_vars
 
 \* Once a batch can be executed, no honest replica votes for another in its slot in a later view.
 Locked ==  \* PbftService.mommie:438
-  \A k \in (IF IsPositive(f + 1)
-            THEN {x \in UNION {{stm.rec : stm \in {stm \in publishedCommit : stm.by = by}}
-                                 : by \in R} :
-                    Cardinality({by \in R :
-                                   x \in {stm2.rec
-                                            : stm2 \in {stm2 \in publishedCommit : stm2.by = by}}})
-                    >= f + 1}
-            ELSE {}) :
-    (/\ IsPositive(Cardinality(R \ byz) - f)
-     /\ Cardinality({by2 \in R :
-                       k \in {stm3.rec : stm3 \in {stm3 \in publishedCommit : stm3.by = by2}}})
-        >= Cardinality(R \ byz) - f)
-    => ~(\E p \in {stm4.rec : stm4 \in publishedPrepare} :
-           p.n = k.n /\ p.v > k.v /\ p.batch # k.batch)
+  ~(\E keyed \in {<<<<k.v,
+                      k.n,
+                      {<<part, <<k.batch[part].client, k.batch[part].stamp, k.batch[part].op>>>>
+                         : part \in DOMAIN k.batch}>>,
+                    k>>
+                    : k \in (IF IsPositive(f + 1)
+                             THEN {x \in UNION {{stm.rec
+                                                   : stm \in {stm \in publishedCommit : stm.by = by}}
+                                                  : by \in R} :
+                                     Cardinality({by \in R :
+                                                    x \in {stm2.rec
+                                                             : stm2 \in {stm2 \in publishedCommit :
+                                                                           stm2.by = by}}})
+                                     >= f + 1}
+                             ELSE {})} :
+      LET k == keyed[2]
+      IN  ~((/\ IsPositive(Cardinality(R \ byz) - f)
+             /\ Cardinality({by2 \in R :
+                               k \in {stm3.rec
+                                        : stm3 \in {stm3 \in publishedCommit : stm3.by = by2}}})
+                >= Cardinality(R \ byz) - f)
+            => ~(\E p \in {stm4.rec : stm4 \in publishedPrepare} :
+                   p.n = k.n /\ p.v > k.v /\ p.batch # k.batch)))
 
 ==============================================================================

@@ -107,6 +107,9 @@ IsPositive(n2) == n2 > 0 \/ Assert(FALSE, <<"a quorum of this many issuers", n2>
 \* The elements of S with m <= index < n, counting from 0.
 Slice(S, m, n2) == SubSeq(S, IF m < 0 THEN 1 ELSE m + 1, IF n2 > Len(S) THEN Len(S) ELSE n2)
 
+\* x, after S has been evaluated: an undefined part of S is an error even if x does not use it.
+Strict(S, x) == IF S = S THEN x ELSE x
+
 majority == (Cardinality(R) \div 2) + 1  \* RaftService.mommie:60
 
 ASSUME batch >= 1 /\ window >= 1 /\ keep >= 0 /\ backlog >= 0 /\ patience >= 0  \* RaftService.mommie:21
@@ -804,9 +807,13 @@ Extend(self) ==  \* RaftService.mommie:339
       /\ a.term = term[self]
       /\ a.prev = matched[self]
       /\ LET matched1 == matched[self] + Len(a.entries)
-         IN  /\ (~has(self, matched1, a.entries[Len(a.entries)].term))
-                = (~has(self, matched1, a.entries[Len(a.entries)].term))
-             /\ LET taken == ~has(self, matched1, a.entries[Len(a.entries)].term)
+         IN  /\ (~Strict(<<a.entries[Len(a.entries)].term>>,
+                         has(self, matched1, a.entries[Len(a.entries)].term)))
+                = (~Strict(<<a.entries[Len(a.entries)].term>>,
+                           has(self, matched1, a.entries[Len(a.entries)].term)))
+             /\ LET taken ==
+                      ~Strict(<<a.entries[Len(a.entries)].term>>,
+                              has(self, matched1, a.entries[Len(a.entries)].term))
                     commit == Min({a.commit, matched1})
                     taken2 == commit > applied[self]
                     log1 ==
@@ -953,7 +960,7 @@ InstallSnapshot(self) ==  \* RaftService.mommie:349
              /\ baseTerm' = [baseTerm EXCEPT ![self] = s.lastTerm]
              /\ applied' = [applied EXCEPT ![self] = Max({@, s.index})]
              /\ matched' = [matched EXCEPT ![self] = matched1]
-             /\ last' = [last EXCEPT ![self] = [c \in C |-> Max({@[c], s.last[c]})]]
+             /\ last' = [last EXCEPT ![self] = [c \in C |-> Max({@[c], s.last[c]})] @@ <<>>]
              /\ answers' = [answers EXCEPT ![self] = s.answers]
              /\ history' = [history EXCEPT ![self] = restore(s.app)]
              /\ publishedAppended' = publishedAppended

@@ -206,7 +206,7 @@ internal static class PbftServiceFunctions
     {
         if (!checked(scope.Constants.R.Size == 3L * scope.Constants.F + 1L && scope.Constants.F >= 1L))
         {
-            throw new InvalidOperationException("ASSUME (COUNT(R) == ((3 * f) + 1)) && (f >= 1) does not hold (PbftService.mommie:19)");
+            throw new InvalidOperationException("ASSUME COUNT(R) == 3 * f + 1 && f >= 1 does not hold (PbftService.mommie:19)");
         }
 
         if (!(scope.Constants.BatchSize >= 1L
@@ -215,7 +215,7 @@ internal static class PbftServiceFunctions
             && scope.Constants.Window >= scope.Constants.Period
             && scope.Constants.MaxBackoff >= 1L))
         {
-            throw new InvalidOperationException("ASSUME ((((batchSize >= 1) && (pipeline >= 1)) && (period >= 1)) && (window >= period)) && (maxBackoff >= 1) does not hold (PbftService.mommie:20)");
+            throw new InvalidOperationException("ASSUME batchSize >= 1 && pipeline >= 1 && period >= 1 && window >= period && maxBackoff >= 1 does not hold (PbftService.mommie:20)");
         }
     }
 }

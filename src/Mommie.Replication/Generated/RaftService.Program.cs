@@ -201,7 +201,7 @@ internal static class RaftServiceFunctions
             && scope.Constants.Backlog >= 0L
             && scope.Constants.Patience >= 0L))
         {
-            throw new InvalidOperationException("ASSUME ((((batch >= 1) && (window >= 1)) && (keep >= 0)) && (backlog >= 0)) && (patience >= 0) does not hold (RaftService.mommie:21)");
+            throw new InvalidOperationException("ASSUME batch >= 1 && window >= 1 && keep >= 0 && backlog >= 0 && patience >= 0 does not hold (RaftService.mommie:21)");
         }
     }
 }

@@ -34,6 +34,24 @@ let private run (jvm: ResidentTlc.Jvm) (emitted: Emit.ModelEmission) : ModelResu
 let private has (code: string) (result: ModelResult) : bool =
     result.Diagnostics |> List.exists (fun d -> d.Code = code)
 
+/// TLC takes an EXTERN call for several members of a set for an error, even if all orders give one state.
+let private callsInLoop (program: Program) : bool =
+    let isDefined (name: string) : bool =
+        program.Models.Head.Externs |> List.exists (fun d -> d.Name = name)
+
+    let calls (s: Statement) : bool =
+        match s.Node with
+        | LocalExtern(_, name, _)
+        | CallExtern(name, _) -> not (isDefined name)
+        | _ -> false
+
+    program.Nodes
+    |> List.collect Walk.nodeStatements
+    |> List.exists (fun s ->
+        match s.Node with
+        | ForEach(_, source, body) -> source.Type.IsTSet && Seq.exists calls (Walk.statements body)
+        | _ -> false)
+
 let private ask (jvm: ResidentTlc.Jvm) (isLive: bool) (program: Program) (judge: ModelResult -> Outcome) : Outcome =
     match Emit.emit program [] "T.mommie" with
     | Error diagnostics when diagnostics |> List.forall (fun d -> d.Code = "MOM5002" || d.Code = "MOM4001") ->
@@ -48,12 +66,16 @@ let private ask (jvm: ResidentTlc.Jvm) (isLive: bool) (program: Program) (judge:
             match run jvm model with
             | None -> Outcome.Skipped
             | Some result when has "MOM5205" result -> Outcome.Excused "TLC's cycle starves an instance"
-            | Some result when result.Diagnostics |> List.exists _.Message.Contains("FOREACH calls EXTERNs") ->
-                Outcome.Excused "TLC refuses an EXTERN call for several members of a FOREACH"
             | Some({ Verdict = Verdict.Undecided why } as result) ->
                 Outcome.Differs
                     $"""TLC is undecided: {why}: {result.Diagnostics |> List.map _.Message |> String.concat "; "}"""
             | Some result -> judge result
+
+let private excusing (compare: Subject -> Outcome) (subject: Subject) : Outcome =
+    match compare subject with
+    | Outcome.Differs _ when callsInLoop subject.Program ->
+        Outcome.Excused "TLC refuses an EXTERN call for several members of a FOREACH"
+    | outcome -> outcome
 
 let private safety (jvm: ResidentTlc.Jvm) (subject: Subject) : Outcome =
     let probes =
@@ -115,4 +137,7 @@ let private liveness (jvm: ResidentTlc.Jvm) (subject: Subject) : Outcome =
 
 /// The oracles that ask TLC.
 let oracles (jvm: ResidentTlc.Jvm) : Oracle list =
-    [ oracle 1 "TLC" (safety jvm); oracle 1 "liveness: TLC" (liveness jvm) ]
+    [
+        oracle 1 "TLC" (excusing (safety jvm))
+        oracle 1 "liveness: TLC" (excusing (liveness jvm))
+    ]

@@ -5,12 +5,20 @@ open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 
 let private ofRetire (program: Program) : string list =
-    [
-        for record in RetireCheck.recitable program.Nodes do
-            $"a trigger may use a retired {record} that was cited to its node, even before the RETIRE"
-        for record in program.Nodes |> List.map RetireCheck.droppedButKnown |> Set.unionMany do
-            $"only a sample of states is checked for a KNOWN that needs a retired {record}"
-    ]
+    let dropped = program.Nodes |> List.map RetireCheck.droppedButKnown |> Set.unionMany
+    let cited = RetireCheck.cited program.Nodes
+
+    let line (records: Set<string>) (sentence: string -> string) : string list =
+        if records.IsEmpty then
+            []
+        else
+            [ sentence (String.concat " or " records) ]
+
+    line
+        (RetireCheck.recitable program.Nodes)
+        (sprintf "a trigger may use a retired %s that was cited to its node, even before the RETIRE")
+    @ line (Set.intersect dropped cited) (sprintf "a KNOWN may find a retired %s")
+    @ line (dropped - cited) (sprintf "only a sample of states is checked for a KNOWN that needs a retired %s")
 
 let private ofLoops (node: Node) : string list =
     [

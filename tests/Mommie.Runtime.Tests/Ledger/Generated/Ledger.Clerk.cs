@@ -511,7 +511,7 @@ public sealed partial class ClerkEnter
         checked
         {
             node.At(72); // Ledger.mommie:72
-            node.Require(() => amount > 0L && node.Externs.Valid(item), "WHERE (amount > 0) && valid(item)");
+            node.Require(() => amount > 0L && node.Externs.Valid(item), "WHERE amount > 0 && valid(item)");
             node.At(74); // Ledger.mommie:74
             Receipt @class = node.Externs.Book(item, amount);
             node.At(75); // Ledger.mommie:75
@@ -836,7 +836,7 @@ public sealed partial class ClerkCheck
                                 && said.Issuer == node.Constants.HEAD
                                 && said.Issuer == node.Constants.HEAD
                     ).Any(),
-                "UNLESS [HEAD, ME, NOONE] Tally {{ WHERE ISSUER == HEAD; }}"
+                "UNLESS [HEAD, ME, NOONE] Tally {{ WHERE (ISSUER == HEAD); }}"
             );
             node.At(116); // Ledger.mommie:116
             if (ClerkFunctions.Supported(node, e.Item))
@@ -930,7 +930,7 @@ public sealed partial class ClerkClose
             node.At(124); // Ledger.mommie:124
             node.Require(
                 () => LedgerFunctions.Turn(node, node.Total) == node.Me || node.Total == 0L,
-                "WHERE (turn(total) == ME) || (total == 0)"
+                "WHERE turn(total) == ME || total == 0"
             );
             node.At(126); // Ledger.mommie:126
             Books now_ = node.Externs.Books();
@@ -941,7 +941,7 @@ public sealed partial class ClerkClose
                 node.Externs.Reopen(node.Opened);
             }
 
-            // Ledger.mommie:128: RETIRE [_, ME, NOONE] Vote w {{ WHERE w.round <= total; }} has nothing to compare
+            // Ledger.mommie:128: RETIRE [_, ME, NOONE] Vote w {{ WHERE (w.round <= total); }} has nothing to compare
             node.At(129); // Ledger.mommie:129
             node.Total = node.Log.Size - (node.Last == Option<Item>.Nil ? 0L : 1L);
             node.At(130); // Ledger.mommie:130

@@ -125,7 +125,7 @@ public static class LedgerFunctions
         ArgumentNullException.ThrowIfNull(scope);
         if (!checked(scope.Constants.S.Size > 2L * scope.Constants.F && scope.Constants.F >= 0L))
         {
-            throw new InvalidOperationException("ASSUME (COUNT(S) > (2 * f)) && (f >= 0) does not hold (Ledger.mommie:11)");
+            throw new InvalidOperationException("ASSUME COUNT(S) > 2 * f && f >= 0 does not hold (Ledger.mommie:11)");
         }
     }
 }
