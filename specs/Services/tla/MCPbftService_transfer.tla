@@ -63,6 +63,8 @@ MC_MayLieViewChange_prepared(value5) == TRUE
 MC_MayLieNewView(lie5) == TRUE
 
 \* BOUND
-Bound == \A self \in R \ byz : forwarded[self] = <<>> /\ suspected[self] < 0 /\ voted[self] <= 1
+Bound ==
+  \A self \in R \ byz :
+    forwarded[self] = <<>> /\ suspected[self] < 0 /\ voted[self] <= 1 /\ floor[self] <= stable[self]
 
 ==============================================================================
