@@ -240,6 +240,24 @@ let private others: Test list =
                 Verdict.Violated
                 "the coarse machine's verdict"
         }
+
+        test "TLA+ binds the record of a quorum whose field test names it" {
+            let text =
+                program
+                    "RECORD Y { Int a; }"
+                    "INIT @@{ PUBLISH [ME, T, NOONE] Y(0); @@}"
+                    "TRANSITION Look WHERE KNOWN [S >= 1, ME, NOONE] Y r {{ a == r.a; }} @@{ hit <- TRUE; @@}"
+                    (neverHit "S = { s1 };")
+
+            let typed = Programs.typed text |> Result.defaultWith failtest
+
+            match Mommie.Core.Tla.Emit.emit typed [] "T.mommie" with
+            | Error diagnostics -> failtest diagnostics.Head.Message
+            | Ok emitted ->
+                let modules = emitted.Models.Head.Files |> List.map snd |> String.concat "\n"
+                Expect.isFalse (modules.Contains "r == [a |-> r.a]") "a circular definition"
+                Expect.stringContains modules "\\E r \\in" "the binding"
+        }
     ]
 
 [<Tests>]

@@ -131,12 +131,6 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
         required
         |> List.exists (fun (_, e) -> isPerStatement p e && mayFail em.Program e)
 
-    /// What the pattern asks of the record x of any issuer.
-    let equalities (x: Expr) : Expr list =
-        required
-        |> List.sortBy (fun (_, e) -> failsPerStatement && isPerStatement p e)
-        |> List.map (fun (part, e) -> equal (part x) (expr s e))
-
     let withRecord x (issuer: Expr option) =
         { s with
             Issuer = issuer
@@ -145,6 +139,12 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
                 | Some n -> Map.add n x s.Locals
                 | None -> s.Locals
         }
+
+    /// What the pattern asks of the record x of any issuer.
+    let equalities (x: Expr) : Expr list =
+        required
+        |> List.sortBy (fun (_, e) -> failsPerStatement && isPerStatement p e)
+        |> List.map (fun (part, e) -> equal (part x) (expr (withRecord x s.Issuer) e))
 
     /// What it asks of the record x of this issuer.
     let byIssuer x issuer =

@@ -1,6 +1,7 @@
 /// Patterns with AT LEAST and EXACTLY.
 module Mommie.Core.Tla.Quorums
 
+open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Tla.Tree
@@ -129,7 +130,9 @@ let quorum
         let isFree (index: int) f =
             match f with
             | Univalent -> true
-            | Equals _ -> m.LaterFields.Contains index
+            | Equals e ->
+                m.LaterFields.Contains index
+                || p.Binder |> Option.exists (fun b -> (Walk.localNames e).Contains b.Name)
             | Multivalent
             | MultivalentBind _
             | MultivalentSame _ -> false
