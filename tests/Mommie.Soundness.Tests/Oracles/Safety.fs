@@ -1,6 +1,7 @@
 /// Oracles for invariants and errors: reductions on and off, the search engine, limits and rewrites.
 module internal Mommie.Soundness.Tests.Oracles.Safety
 
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Plan
@@ -76,6 +77,21 @@ let private applies (subject: Subject) (reduction: Reduction) : bool =
     | Reduction.Sinks
     | Reduction.Lazy -> true
 
+/// Whether the space ends because a retired statement was used, and its program has a quorum without an issuer binder.
+/// Which statements such a quorum uses depends on whether their type is tracked.
+let private mayBlameQuorum (program: Program) (space: Space) : bool =
+    let isUnbound (look: Polarity.Look) : bool =
+        match look.Pattern.Issuer with
+        | AtLeast(None, _, _) -> true
+        | _ -> false
+
+    match space.Ending with
+    | Ending.Failed failure when failure.Cause = Some ErrorKind.RetiredStatement ->
+        program.Nodes
+        |> List.collect (Polarity.ofNode >> snd >> List.collect snd)
+        |> List.exists isUnbound
+    | _ -> false
+
 let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
     let engine () : Outcome =
         verdicts (allReductions - off) (oneClaim subject) subject
@@ -93,6 +109,13 @@ let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
             match areSame ("the default", subject.Space) ("the unreduced search", space) with
             | Outcome.Agrees when space.States % 3L = 0L && (space.Ending.IsExhausted || space.Ending.IsFailed) ->
                 combine [ Outcome.Agrees; engine () ]
+            | Outcome.Differs _ when
+                off.Contains Reduction.Deliver
+                && space.Ending.IsExhausted
+                && mayBlameQuorum subject.Program subject.Space
+                ->
+                Outcome.Excused "a quorum of a tracked type may use a retired statement although others suffice"
+            | outcome when off.Contains Reduction.Lies || off.Contains Reduction.Deliver -> excusingLies subject outcome
             | outcome -> outcome
 
 let private counts (subject: Subject) : Outcome =

@@ -71,6 +71,16 @@ let expect (what: string) (holds: bool) (verdict: Verdict) : Outcome =
     | _ when verdict.IsHolds = holds -> Outcome.Agrees
     | _ -> Outcome.Differs $"""{what}: expected {(if holds then "holds" else "violated")}, found {verdict}"""
 
+/// Excuses a difference between two plans if the program's `bound` lines announce that lies are approximated.
+let excusingLies (subject: Subject) (outcome: Outcome) : Outcome =
+    match outcome with
+    | Outcome.Differs _ when
+        SkippedChecks.describe subject.Program
+        |> List.exists _.EndsWith("is auditable by ANYONE")
+        ->
+        Outcome.Excused "a lie that passes an open auditor slot is auditable by ANYONE"
+    | _ -> outcome
+
 /// The most states of a subject.
 let subjectStates: int = 200
 

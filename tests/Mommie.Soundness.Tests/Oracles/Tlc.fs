@@ -66,6 +66,8 @@ let private ask (jvm: ResidentTlc.Jvm) (isLive: bool) (program: Program) (judge:
             match run jvm model with
             | None -> Outcome.Skipped
             | Some result when has "MOM5205" result -> Outcome.Excused "TLC's cycle starves an instance"
+            | Some result when result.Diagnostics |> List.exists _.Message.Contains("is a tautology") ->
+                Outcome.Excused "TLC refuses a tautology"
             | Some({ Verdict = Verdict.Undecided why } as result) ->
                 Outcome.Differs
                     $"""TLC is undecided: {why}: {result.Diagnostics |> List.map _.Message |> String.concat "; "}"""
