@@ -278,6 +278,14 @@ let private retiring: (string * Chain * string) list =
 /// The program that is live thanks to its citation, with that citation replaced.
 let withCitation (citing: string) : string = text { lying with Pass = note citing }
 
+/// The cases in which a trigger can use a retired lie that nobody cited to its node, so that the RETIRE check fails first.
+let usingRetiredLies: Set<string> =
+    set
+        [
+            "CITING: a liar makes the reader a verifier"
+            "CITING: a lie that is either kept or cited"
+        ]
+
 /// Every case: name, program, verdict.
 let all: (string * string * string) list =
     [

@@ -34,13 +34,26 @@ let private compareOne (seed: int) : Verdict * Verdict =
 
     verdict, ofBare
 
+/// The RETIRE check fails, and the property's own machine has the verdict.
+let private checkDespiteRetire (text: string) (expected: string) : unit =
+    Expect.stringContains (check text).Violation.Value.Message "has retired" "the RETIRE check"
+
+    for reductions in [ Plan.allReductions; without "deliver" ] do
+        let verdict = RetireLiveness.decide 100_000L reductions text
+        Expect.equal (string verdict) (if expected = "holds" then "Holds" else "Violated") "the property"
+
 [<Tests>]
 let tests: Test =
     testList
         "liveness with CITING"
         [
             for name, text, expected in CiteCases.all do
-                test name { RetireLiveness.checkCase text expected }
+                test name {
+                    if CiteCases.usingRetiredLies.Contains name then
+                        checkDespiteRetire text expected
+                    else
+                        RetireLiveness.checkCase text expected
+                }
 
             test "the explanation names the statement that is not cited" {
                 let result = check (CiteCases.withCitation "")

@@ -394,7 +394,7 @@ let tests =
 
                 holds (text " && n == 0" "")
                 Expect.equal (check (text " && n == 0" "")).DistinctStates 3L "retired statements do not count"
-                holds (text "" " CITING [ME, _, R] Go")
+                Expect.equal (codes (check (text "" " CITING [ME, _, R] Go"))) [ "MOM4009" ] "a node's own citation"
             }
 
             test "an instance that retires what it used does not fire again" {
