@@ -249,7 +249,8 @@ let violations (started: Started) (state: State) (property: Expr) : Case list * 
         | Binary(BinaryOp.And, a, b) -> cases origin names a @ cases origin names b
         | Binary(BinaryOp.Implies, a, b) when not (Reads.isTemporal a) && not (Reads.dependsOnState a) ->
             under b (fun fold -> if isTrue (fold names a) then [ names ] else [])
-        | Let(b, value, body) when Reads.isTemporal body -> under body (fun fold -> [ (b.Name, fold names value) :: names ])
+        | Let(b, value, body) when Reads.isTemporal body ->
+            under body (fun fold -> [ (b.Name, fold names value) :: names ])
         | _ ->
             partition evaluate origin (fun fold -> formula fold names false e)
             |> List.filter (fun (_, f) -> f <> Constant false)

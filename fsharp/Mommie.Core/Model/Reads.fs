@@ -117,8 +117,7 @@ let atNode (node: Node) (exprs: Expr list) : Reads = through node.Functions expr
 /// What expressions outside any node read.
 let inProgram (program: Program) (exprs: Expr list) : Reads = through program.Functions exprs
 
-let private names (pick: Source -> string option) (reads: Reads) : Set<string> =
-    reads |> Seq.choose pick |> Set.ofSeq
+let private names (pick: Source -> string option) (reads: Reads) : Set<string> = reads |> Seq.choose pick |> Set.ofSeq
 
 /// The variables of the local node.
 let variables (reads: Reads) : Set<string> =

@@ -92,7 +92,9 @@ let rec private go (s: Scope) (given: Expr list) (e: MExpr) : Expr =
         | _ -> Infix("=>", conj given, expr s e)
     else
         let under a = expr s a
-        let decides a = not (Reads.isTemporal a) && not (Reads.dependsOnState a)
+
+        let decides a =
+            not (Reads.isTemporal a) && not (Reads.dependsOnState a)
 
         match e.Node with
         | Unary(UnaryOp.Not, a) -> Prefix("~", go s given a)

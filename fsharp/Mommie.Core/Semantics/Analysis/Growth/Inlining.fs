@@ -56,7 +56,8 @@ let negate (e: Expr) : Expr =
     | _ -> make TBool (Unary(UnaryOp.Not, e))
 
 /// The node's variables that an expression in normal form reads.
-let variablesOf (e: Expr) : Set<string> = Reads.variables (Reads.through [] [ e ])
+let variablesOf (e: Expr) : Set<string> =
+    Reads.variables (Reads.through [] [ e ])
 
 /// Whether an expression has one value throughout a node's life.
 let isConstant (e: Expr) : bool =
