@@ -75,7 +75,7 @@ let expect (what: string) (holds: bool) (verdict: Verdict) : Outcome =
 let excusingLies (subject: Subject) (outcome: Outcome) : Outcome =
     match outcome with
     | Outcome.Differs _ when
-        SkippedChecks.describe subject.Program
+        (Plan.make Plan.stateReductions subject.Program subject.Model).Bounds
         |> List.exists _.EndsWith("is auditable by ANYONE")
         ->
         Outcome.Excused "a lie that passes an open auditor slot is auditable by ANYONE"
