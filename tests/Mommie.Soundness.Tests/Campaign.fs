@@ -49,7 +49,7 @@ let private errors: TextWriter =
     TextWriter.Synchronized(new StreamWriter(Console.OpenStandardError(), AutoFlush = true))
 
 let private say (format: Printf.StringFormat<'a, unit>) : 'a =
-    Printf.ksprintf (fun (line: string) -> errors.WriteLine line) format
+    Printf.ksprintf errors.WriteLine format
 
 /// So many disagreements of each oracle are shrunk, which takes seconds each.
 let private mostShrunk: int =

@@ -74,7 +74,7 @@ let private valuations (started: Start.Started) : State -> Valuation seq =
                 Array.foldBack (fun v bits -> 2L * bits + (if isTrue v then 1L else 0L)) row.Items 0L)
     | _ -> fun _ -> Seq.empty
 
-exception private Ended of Ending
+exception private EndedException of Ending
 
 /// Matches and lies that may be tried, and successors that may be made, for each state of the limit.
 let private workPerState: int64 = 40L
@@ -114,15 +114,15 @@ let private search (limit: int) (started: Start.Started) (placements: (Value * V
                 counted.Add(fingerprint (Array.sub state 0 world.Counted)) |> ignore
                 queue.Enqueue((state, depth))
             | Truth.False -> isCut.Value <- true
-            | Truth.NoValue failure -> raise (Ended(Ending.Failed failure))
+            | Truth.NoValue failure -> raise (EndedException(Ending.Failed failure))
 
             if seen.Count > limit then
-                raise (Ended Ending.TooManyStates)
+                raise (EndedException Ending.TooManyStates)
 
     let expand (state: State, depth: int) : unit =
         let visit (_: StepId) (next: State) (failure: Failure option) : unit =
             match failure with
-            | Some f -> raise (Ended(Ending.Failed f))
+            | Some f -> raise (EndedException(Ending.Failed f))
             | None -> reach (depth + 1) next
 
         machine.Successors(state, Visit visit)
@@ -143,7 +143,7 @@ let private search (limit: int) (started: Start.Started) (placements: (Value * V
             | Truth.NoValue failure -> Ending.Failed failure
             | _ -> Ending.Exhausted
         with
-        | Ended ending -> ending
+        | EndedException ending -> ending
         | Interrupted
         | TooLarge _ -> Ending.TooMuchWork
 
