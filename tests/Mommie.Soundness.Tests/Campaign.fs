@@ -5,6 +5,7 @@ open System
 open System.Collections.Concurrent
 open System.Diagnostics
 open System.IO
+open System.Threading
 open System.Threading.Tasks
 open Mommie.Core.Model
 open Mommie.Core.Model.Tree
@@ -48,14 +49,15 @@ type Report =
 let private errors: TextWriter =
     TextWriter.Synchronized(new StreamWriter(Console.OpenStandardError(), AutoFlush = true))
 
-let private say (format: Printf.StringFormat<'a, unit>) : 'a =
-    Printf.ksprintf errors.WriteLine format
+let private say (format: Printf.StringFormat<'a, unit>) : 'a = Printf.ksprintf errors.WriteLine format
 
-/// So many disagreements of each oracle are shrunk, which takes seconds each.
+/// So many disagreements of each oracle are shrunk.
 let private mostShrunk: int =
     match Int32.TryParse(Environment.GetEnvironmentVariable "MOMMIE_SHRINK") with
     | true, count -> count
     | _ -> 2
+
+let private shrinkTime: TimeSpan = TimeSpan.FromSeconds 30.0
 
 let private outcomeOf (oracle: Oracle) (subject: Subject) : Outcome =
     try
@@ -81,8 +83,11 @@ let private describe
     let found = defaultArg (difference program) "it does not recur"
 
     if isFirst then
+        say "seed %d, %s: shrinking" seed name
+        use deadline = new CancellationTokenSource(shrinkTime)
+
         let small =
-            Shrink.shrink (difference >> Option.exists (fun text -> isInternal text = isInternal found)) program
+            Shrink.shrink deadline.Token (difference >> Option.exists (fun text -> isInternal text = isInternal found)) program
 
         $"seed {seed}, {name}: {defaultArg (difference small) found}\n{Source.print small}\n"
     else

@@ -110,12 +110,19 @@ let private freeNames (e: Expr) : Binder list =
                 | _ -> ()
         ]
 
-/// A false leading conjunct of WHERE hides the errors of the trigger, unless it calls a NODE function. So a WHERE keeps its form
-/// if the trigger can be undefined.
+/// A false leading conjunct of WHERE hides the errors of the trigger and of the conjuncts before it, unless it calls a NODE
+/// function. So a WHERE keeps its form if those can be undefined.
 let private keepingGuards (before: Program) (after: Program) : Program =
+    let hidesNoConjunct (t: Transition) : bool =
+        match List.rev (fst (Order.splitWhere t)) with
+        | _ :: earlier -> List.forall Totality.total earlier
+        | [] -> true
+
     let restore (old: Transition) (changed: Transition) : Transition =
         if
-            List.forall Totality.totalPattern old.When
+            hidesNoConjunct old
+            && hidesNoConjunct changed
+            && List.forall Totality.totalPattern old.When
             && old.Picks |> List.forall (_.Source >> Totality.total)
         then
             changed

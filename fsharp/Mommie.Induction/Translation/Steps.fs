@@ -162,11 +162,7 @@ let private holding (env: Env) (conditions: Expr list) : Env =
 /// checker's order, which starts with the conjuncts of WHERE that need no match. UNLESS is dropped, since a node may
 /// hold nothing.
 let private triggered (env: Env) (transition: Transition) (matches: Patterns.Match list) : Env * Term =
-    let where = transition.Where |> Option.toList |> List.collect Walk.conjuncts
-
-    let unconditional =
-        where
-        |> List.takeWhile (Walk.localNames >> Set.exists env.Locals.ContainsKey >> not)
+    let unconditional, later = Order.splitWhere transition
 
     let next (inner: Env) (step: Order.Step) : Conjunct * Env =
         let conjunct = conjunctOf inner transition matches step.Conjunct
@@ -180,7 +176,7 @@ let private triggered (env: Env) (transition: Transition) (matches: Patterns.Mat
     transition.Unless
     |> Option.iter (fun pattern -> Expressions.rangeOf matched [ FromKnown pattern ] |> ignore)
 
-    let enabled = holding matched (List.skip unconditional.Length where)
+    let enabled = holding matched later
 
     transition.Delay
     |> Option.bind _.Times

@@ -89,6 +89,14 @@ let termsOf (system: TransitionSystem) : Term list =
             yield step.Evidence
             yield! List.map variable step.Parameters
             yield! Seq.map obligationFormula step.Log.Obligations
+            // Simplification may have removed these from the guard, but templates and counterexamples use them.
+            for quorum in step.Log.Quorums do
+                yield quorum.Formula
+                yield! List.choose id quorum.Fields
+
+            for _, value in step.Bindings do
+                if value.IsScalar then
+                    yield termOf value
 
             for symbol, update in step.Updates ->
                 Term(Op.Equal, [| apply symbol (List.map variable update.Parameters); update.Value |], Sort.Bool)

@@ -127,7 +127,7 @@ let tests: Test =
             cases "unsound" [ "EmptyRole"; "KnownElse" ] (fun _ ->
                 named (fun name -> name.EndsWith("Wrong", StringComparison.Ordinal)))
 
-            cases "undefined" [ "ChooseSeveral"; "RetiredStatement" ] (fun _ _ -> [ Goal.NoErrors ])
+            cases "undefined" [ "ChooseSeveral"; "PickBeforeKnown"; "RetiredStatement" ] (fun _ _ -> [ Goal.NoErrors ])
 
             cases "mutants" [] (fun text -> named ((=) (Regex.Match(text, @"which makes (\w+) false").Groups[1].Value)))
 

@@ -3,6 +3,7 @@ module internal Mommie.Soundness.Tests.Oracles.Prover
 
 open System
 open System.Threading
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Proof
@@ -12,7 +13,7 @@ open Mommie.Soundness.Tests.Oracles.Subject
 
 /// Without sampled states, nothing but the encoding keeps a false lemma out.
 let private proves (solver: Solver.ISolver) (program: Program) (claim: Outcome.Claim) : bool =
-    use deadline = new CancellationTokenSource(TimeSpan.FromSeconds 0.3)
+    use deadline = new CancellationTokenSource(TimeSpan.FromSeconds(if claim.IsNoErrors then 1.0 else 0.3))
 
     let request: Outcome.Request =
         {
@@ -34,9 +35,13 @@ let private compare (solver: Solver.ISolver) (subject: Subject) : Subject.Outcom
         | false, true -> Subject.Outcome.Skipped
         | _ -> Subject.Outcome.Agrees
 
-    if subject.Space.Ending.IsFailed then
-        judge "the absence of errors" false (proves solver subject.Program Outcome.Claim.NoErrors)
-    else
+    match subject.Space.Ending with
+    // This error is about the MODEL's universes, which a proof for every size does not have.
+    | Exploration.Ending.Failed failure when failure.Cause = Some ErrorKind.EmptyUniverse -> Subject.Outcome.Skipped
+    | Exploration.Ending.Failed failure ->
+        proves solver subject.Program Outcome.Claim.NoErrors
+        |> judge $"the absence of errors ({failure.Message})" false
+    | _ ->
         subject.Claims
         |> List.truncate 1
         |> List.map (fun claim ->

@@ -77,20 +77,26 @@ let private applies (subject: Subject) (reduction: Reduction) : bool =
     | Reduction.Sinks
     | Reduction.Lazy -> true
 
-/// Whether the space ends because a retired statement was used, and its program has a quorum without an issuer binder.
-/// Which statements such a quorum uses depends on whether their type is tracked.
-let private mayBlameQuorum (program: Program) (space: Space) : bool =
-    let isUnbound (look: Polarity.Look) : bool =
-        match look.Pattern.Issuer with
-        | AtLeast(None, _, _) -> true
+/// Whether the space ends because a quorum without an issuer binder used a retired statement.
+let private blamesQuorum (program: Program) (space: Space) : bool =
+    let isBlamed (failure: Firing.Failure) (p: Pattern) : bool =
+        match p.Issuer with
+        | AtLeast(None, _, _) -> failure.Message.Contains $"has retired: {p.Record}("
         | _ -> false
 
     match space.Ending with
     | Ending.Failed failure when failure.Cause = Some ErrorKind.RetiredStatement ->
         program.Nodes
-        |> List.collect (Polarity.ofNode >> snd >> List.collect snd)
-        |> List.exists isUnbound
+        |> List.collect _.Transitions
+        |> List.exists (fun t -> t.Span = failure.Span && List.exists (isBlamed failure) t.When)
     | _ -> false
+
+/// Excuses the error of a search that tracks more types than the other, if a quorum is blamed for it.
+let private excusingQuorum (program: Program) (tracking: Space) (other: Space) (outcome: Outcome) : Outcome =
+    if outcome.IsDiffers && other.Ending.IsExhausted && blamesQuorum program tracking then
+        Outcome.Excused "a quorum of a tracked type may use a retired statement although others suffice"
+    else
+        outcome
 
 let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
     let engine () : Outcome =
@@ -109,13 +115,9 @@ let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
             match areSame ("the default", subject.Space) ("the unreduced search", space) with
             | Outcome.Agrees when space.States % 3L = 0L && (space.Ending.IsExhausted || space.Ending.IsFailed) ->
                 combine [ Outcome.Agrees; engine () ]
-            | Outcome.Differs _ when
-                off.Contains Reduction.Deliver
-                && space.Ending.IsExhausted
-                && mayBlameQuorum subject.Program subject.Space
-                ->
-                Outcome.Excused "a quorum of a tracked type may use a retired statement although others suffice"
-            | outcome when off.Contains Reduction.Lies || off.Contains Reduction.Deliver -> excusingLies subject outcome
+            | outcome when off.Contains Reduction.Deliver ->
+                excusingQuorum subject.Program subject.Space space outcome |> excusingLies subject
+            | outcome when off.Contains Reduction.Lies -> excusingLies subject outcome
             | outcome -> outcome
 
 let private counts (subject: Subject) : Outcome =
@@ -151,8 +153,8 @@ let private afterRewrite (rewrite: Rewrites.Rewrite) (subject: Subject) : Outcom
         let after = "the rewritten program", space
 
         match rewrite.Effect with
-        | Rewrites.Effect.Same
-        | Rewrites.Effect.SameStates -> areSame before after
+        | Rewrites.Effect.Same -> areSame before after
+        | Rewrites.Effect.SameStates -> areSame before after |> excusingQuorum subject.Program space subject.Space
         // A wider MODEL may define what was undefined.
         | Rewrites.Effect.Wider when subject.Space.Ending.IsFailed -> Outcome.Skipped
         | Rewrites.Effect.Wider -> isIncluded before after

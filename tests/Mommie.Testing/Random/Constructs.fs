@@ -258,9 +258,12 @@ let rec private valuesOf (t: System.Type) : objnull list =
                     yield FSharpValue.MakeUnion(case, [| inner |])
     ]
 
+let private cachedValues: System.Collections.Concurrent.ConcurrentDictionary<System.Type, objnull list> =
+    System.Collections.Concurrent.ConcurrentDictionary()
+
 /// Every value of a union whose cases have at most one field, itself such a union.
 let every<'a> () : 'a list =
-    valuesOf typeof<'a> |> List.map unbox<'a>
+    cachedValues.GetOrAdd(typeof<'a>, valuesOf) |> List.map unbox<'a>
 
 /// What the type checker allows in a position, besides constants and operators.
 [<RequireQualifiedAccess>]

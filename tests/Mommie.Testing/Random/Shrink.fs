@@ -1,6 +1,7 @@
 /// Shrinks a program while a test keeps failing on it.
 module Mommie.Testing.Random.Shrink
 
+open System.Threading
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
@@ -149,6 +150,7 @@ let private passes: (Program -> Lazy<Program> seq) list =
 
 /// Applies one pass until it has tried every candidate. It goes on where it was, since earlier candidates have failed.
 let rec private apply
+    (stop: CancellationToken)
     (fails: Program -> bool)
     (skipped: int)
     (current: Program)
@@ -167,16 +169,17 @@ let rec private apply
         pass current
         |> Seq.indexed
         |> Seq.filter (fst >> (<=) skipped)
+        |> Seq.takeWhile (fun _ -> not stop.IsCancellationRequested)
         |> Seq.tryPick accept
     with
-    | Some(index, smaller) -> apply fails index smaller pass
+    | Some(index, smaller) -> apply stop fails index smaller pass
     | None -> current
 
-/// A program for which `fails` is true and which no single step makes shorter. `fails` must be true of the given one.
-let rec shrink (fails: Program -> bool) (start: Program) : Program =
-    let smaller = List.fold (apply fails 0) start passes
+/// A program for which `fails` is true and which, unless stopped, no single step makes shorter. `fails` must be true of the given one.
+let rec shrink (stop: CancellationToken) (fails: Program -> bool) (start: Program) : Program =
+    let smaller = List.fold (apply stop fails 0) start passes
 
     if (Source.print smaller).Length < (Source.print start).Length then
-        shrink fails smaller
+        shrink stop fails smaller
     else
         start

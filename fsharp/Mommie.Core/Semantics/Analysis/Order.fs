@@ -173,3 +173,26 @@ let ofTransition (t: Transition) : Step list * Span list =
                     @ (picks |> List.map (fun (_, g) -> g.Binder.Span))
 
     go callNames patterns picks [] []
+
+/// Whether the expression reads a name that the trigger binds.
+let readsTrigger (t: Transition) (e: Expr) : bool =
+    let names = Walk.localNames e
+
+    instanceBinders t @ List.collect patternBinders t.When
+    |> List.exists (fun binder -> names.Contains binder.Name)
+
+/// Whether the expression may read statements. A FUNCTION of the NODE is assumed to.
+let mayReadStatements (e: Expr) : bool =
+    Walk.exists _.Node.IsCallNodeFunction e
+    || Reads.through [] [ e ] |> Set.exists _.IsKnown
+
+/// The conjuncts of WHERE that are evaluated before the patterns, and the others. A KNOWN may read what the
+/// trigger takes in, so it waits for the match.
+let splitWhere (t: Transition) : Expr list * Expr list =
+    let conjuncts = t.Where |> Option.toList |> List.collect Walk.conjuncts
+
+    let leading =
+        conjuncts
+        |> List.takeWhile (fun c -> not (readsTrigger t c || mayReadStatements c))
+
+    leading, List.skip leading.Length conjuncts

@@ -90,33 +90,7 @@ let matched
 
 /// The conjuncts of WHERE: what is tested before the match, which cannot fail, and what is tested after it.
 let conditions (e: Emission) (t: Transition) : MExpr list * MExpr list =
-    let conjuncts = t.Where |> Option.map Walk.conjuncts |> Option.defaultValue []
-
-    let bound =
-        instanceBinders t @ List.collect patternBinders t.When
-        |> List.map _.Name
-        |> Set.ofList
-
-    let needsMatch (c: MExpr) =
-        not (Set.isEmpty (Set.intersect bound (Walk.localNames c)))
-        || Walk.exists
-            (fun x ->
-                match x.Node with
-                | Known _
-                | CallNodeFunction _ -> true
-                | SetComprehension(_, qs)
-                | MapComprehension(_, _, qs) ->
-                    qs
-                    |> List.exists (fun q ->
-                        match q with
-                        | FromKnown _ -> true
-                        | FromPublished _
-                        | Generate _
-                        | Condition _ -> false)
-                | _ -> false)
-            c
-
-    let leading = conjuncts |> List.takeWhile (needsMatch >> not)
+    let leading, later = Order.splitWhere t
 
     let matchingMayFail =
         List.collect Walk.patternExprs t.When @ (t.Picks |> List.map _.Source)
@@ -132,7 +106,7 @@ let conditions (e: Emission) (t: Transition) : MExpr list * MExpr list =
                     yield! Option.toList (Definedness.unlessFalse e.Program c)
         ]
 
-    early, List.filter (mayFail e.Program) leading @ List.skip leading.Length conjuncts
+    early, List.filter (mayFail e.Program) leading @ later
 
 /// The names of the clauses that must take every value, since the trigger may fail for one. TLC would stop at the first that enables the action.
 let exhausted (e: Emission) (t: Transition) (clauses: Clause list) : Set<string> =

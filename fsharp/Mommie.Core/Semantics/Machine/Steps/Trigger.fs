@@ -34,14 +34,6 @@ type Trigger =
         Body: Body.Action
     }
 
-let private holdsNamesOf (t: Transition) (e: Expr) =
-    let bound =
-        instanceBinders t @ List.collect patternBinders t.When
-        |> List.map _.Name
-        |> Set.ofList
-
-    not (Set.isEmpty (Set.intersect bound (Walk.localNames e)))
-
 /// Which statements a trigger reads.
 [<RequireQualifiedAccess>]
 type Reading =
@@ -51,11 +43,6 @@ type Reading =
     | Reduced
     /// what is held of types whose statements arrive by steps of their own; of others what is available, which is then held
     | Live
-
-// Whether an expression looks at the pool, or may.
-let private looks (e: Expr) : bool =
-    Walk.exists _.Node.IsCallNodeFunction e
-    || Reads.through [] [ e ] |> Set.exists _.IsKnown
 
 /// Whether matching can be undefined only in what is evaluated before any statement is read.
 let private failsOnlyEarly (model: Model) (p: Pattern) : bool =
@@ -89,7 +76,7 @@ let private shortcut (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i:
         t.Transition.Where
         |> Option.toList
         |> List.collect Walk.conjuncts
-        |> List.takeWhile (fun c -> Set.isEmpty (Set.intersect own (Walk.localNames c)) && not (looks c))
+        |> List.takeWhile (fun c -> Set.isEmpty (Set.intersect own (Walk.localNames c)) && not (Order.mayReadStatements c))
 
     let last = List.last t.Steps
 
@@ -102,7 +89,7 @@ let private shortcut (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i:
             Shortcut.None
     elif
         isThis last
-        && List.exists (holdsNamesOf t.Transition) conjuncts
+        && List.exists (Order.readsTrigger t.Transition) conjuncts
         && failsOnlyEarly plan.Model p
         && last.After |> List.forall (fun filter -> Totality.total filter.Value)
     then
@@ -129,7 +116,7 @@ let private demand (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: i
     let guard, rest =
         match p.Issuer, p.Binder with
         | (AnyIssuer | ThePrincipal _ | OneOf _), Some b when isLast ->
-            let guard = conjuncts |> List.takeWhile (fun c -> Totality.total c && not (looks c))
+            let guard = conjuncts |> List.takeWhile (fun c -> Totality.total c && not (Order.mayReadStatements c))
 
             guard |> List.filter (fun c -> (Walk.localNames c).Contains b.Name), List.skip guard.Length conjuncts
         | _ -> [], conjuncts
@@ -254,15 +241,7 @@ let compile (compiler: Compiler) (reading: Reading) (node: NodePlan) index (t: T
     let argumentSlots = slots arguments
     let matcher = matcher compiler reading node scope t
 
-    let conjuncts =
-        transition.Where |> Option.map Walk.conjuncts |> Option.defaultValue []
-
-    // KNOWN may read what the trigger takes in: such conjuncts wait for it.
-    let early =
-        conjuncts
-        |> List.takeWhile (fun c -> not (holdsNamesOf transition c) && not (looks c))
-
-    let late = List.skip early.Length conjuncts
+    let early, late = Order.splitWhere transition
 
     {
         Plan = t
@@ -274,7 +253,7 @@ let compile (compiler: Compiler) (reading: Reading) (node: NodePlan) index (t: T
                 (if early |> List.forall (fun c -> Determined.total c) then
                      late
                  else
-                     conjuncts)
+                     early @ late)
             with
             | [] -> None
             | needed ->
