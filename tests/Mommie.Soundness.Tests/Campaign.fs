@@ -201,6 +201,15 @@ let run (oracles: Oracle list) (workers: int) (first: int) (count: int) : Report
 
     report
 
+/// How many further seeds `topUp` considers for each program that a pair needs.
+let private seedsPerMissingProgram: int = 100_000
+
+/// Compares further programs that aim at pairs which were evaluated in fewer than `least` programs.
+let topUp (oracles: Oracle list) (first: int) (least: int) (report: Report) : unit =
+    for seed in first .. first + least * seedsPerMissingProgram - 1 do
+        if Programs.goalsOf seed |> List.exists (fun pair -> report.Pairs[pair] < least) then
+            attempt report oracles seed
+
 /// The legal pairs that were evaluated in fewer programs than this.
 let uncovered (least: int) (report: Report) : ((Construct * Position) * int) list =
     [

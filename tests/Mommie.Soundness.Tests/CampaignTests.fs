@@ -26,6 +26,7 @@ let private agree (oracles: Subject.Oracle list) (workers: int) (size: int) : un
     let first, count = defaultArg chosen (1, size)
     let least = count / programsPerPair
     let report = Campaign.run oracles workers first count
+    Campaign.topUp oracles (1_000_000 + 100 * first) least report
     Campaign.print least report
 
     match Environment.GetEnvironmentVariable "MOMMIE_COVERAGE" with

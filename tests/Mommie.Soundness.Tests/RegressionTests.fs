@@ -241,6 +241,16 @@ let private others: Test list =
                 "the coarse machine's verdict"
         }
 
+        program
+            "FAULTS { S BYZANTINE; } RECORD X { Source who; } RECORD Y { }"
+            ""
+            "TRANSITION Go WHEN [_, _, NOONE] X x ANDWHEN [s S == 1, ME, NOONE] Y WHERE x.who == s && FALSE @@{ hit <- TRUE; @@}"
+            "PROPERTY Hits : FORALL t IN T : EVENTUALLY t.hit  MODEL m { S = { s1 }; T = { t1 }; FAULTY = { s1 }; }"
+        |> fun text ->
+            test "a liveness counterexample explains a trigger whose WHERE joins two patterns" {
+                Expect.equal (check defaults text).Verdict Verdict.Violated "the verdict"
+            }
+
         test "TLA+ binds the record of a quorum whose field test names it" {
             let text =
                 program

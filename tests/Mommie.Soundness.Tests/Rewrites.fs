@@ -386,7 +386,8 @@ let private checkEverything (p: Program) : Program =
     |> sprintf "%s\nINVARIANT Irrelevant : %s" (Source.print p)
     |> retyped
 
-/// Calls of a new EXTERN, whose result nothing reads, in every loop and branch. Side condition: no other call depends on the history.
+/// Calls of a new EXTERN, whose result nothing reads, in every loop and branch. Side conditions: no other call depends on the
+/// history, and the number of calls does not depend on the order of a loop.
 let private callIrrelevant (p: Program) : Program =
     let irrelevant: Extern =
         {
@@ -398,6 +399,15 @@ let private callIrrelevant (p: Program) : Program =
             Span = Span.none
         }
 
+    let startOf (s: Statement) : int * int = s.Span.StartLine, s.Span.StartColumn
+
+    let orderDependent: Set<int * int> =
+        set
+            [
+                for loop in List.collect LoopOrder.interfering p.Nodes do
+                    yield! Walk.statements [ loop ] |> Seq.map startOf |> Seq.filter ((<>) (startOf loop))
+            ]
+
     let insert (s: Statement) : Statement list =
         let call =
             { s with
@@ -405,6 +415,7 @@ let private callIrrelevant (p: Program) : Program =
             }
 
         match s.Node with
+        | _ when orderDependent.Contains(startOf s) -> [ s ]
         | ForEach(item, source, body) ->
             [
                 { s with

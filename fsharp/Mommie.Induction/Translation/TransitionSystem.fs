@@ -88,8 +88,13 @@ let termsOf (system: TransitionSystem) : Term list =
             yield step.Guard
             yield step.Evidence
             yield! List.map variable step.Parameters
-            yield! Seq.map obligationFormula step.Log.Obligations
-            // Simplification may have removed these from the guard, but templates and counterexamples use them.
+
+            // Simplification may remove these from the formulas that contain them, but queries use them separately.
+            for obligation in step.Log.Obligations do
+                yield obligation.Path
+                yield obligation.Condition
+                yield! List.map variable obligation.Variables
+
             for quorum in step.Log.Quorums do
                 yield quorum.Formula
                 yield! List.choose id quorum.Fields

@@ -3,6 +3,7 @@ module internal Mommie.Soundness.Tests.Oracles.Prover
 
 open System
 open System.Threading
+open Mommie.Core.Text
 open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
@@ -12,7 +13,7 @@ open Mommie.Soundness.Tests
 open Mommie.Soundness.Tests.Oracles.Subject
 
 /// Without sampled states, nothing but the encoding keeps a false lemma out.
-let private proves (solver: Solver.ISolver) (program: Program) (claim: Outcome.Claim) : bool =
+let private proofOf (solver: Solver.ISolver) (program: Program) (claim: Outcome.Claim) : Outcome.Proof option =
     use deadline = new CancellationTokenSource(TimeSpan.FromSeconds(if claim.IsNoErrors then 1.0 else 0.3))
 
     let request: Outcome.Request =
@@ -25,27 +26,48 @@ let private proves (solver: Solver.ISolver) (program: Program) (claim: Outcome.C
             Report = ignore
         }
 
-    let _, verdict, _ = (Prover.prove solver program request).Verdicts.Head
-    verdict.IsProved
+    match (Prover.prove solver program request).Verdicts.Head with
+    | _, Outcome.Verdict.Proved proof, _ -> Some proof
+    | _, Outcome.Verdict.Undecided _, _ -> None
+
+let private judge (what: string) (holds: bool) (isProved: bool) : Subject.Outcome =
+    match isProved, holds with
+    | true, false -> Subject.Outcome.Differs $"prove proves {what}, which the checker refutes"
+    | false, true -> Subject.Outcome.Skipped
+    | _ -> Subject.Outcome.Agrees
+
+/// `(no errors)` is a claim about steps. It covers neither the MODEL, with its universes, nor properties.
+let private isInStep (program: Program) (failure: Firing.Failure) : bool =
+    failure.Cause <> Some ErrorKind.EmptyUniverse
+    && failure.Cause <> Some ErrorKind.OutsideUniverse
+    && program.Models.Head.Span :: [ for p in program.Properties -> p.Formula.Span ]
+       |> List.forall (fun span -> not (Span.isWithin span failure.Span))
+
+let private compareError (solver: Solver.ISolver) (program: Program) (failure: Firing.Failure) : Subject.Outcome =
+    let isAssumedAway (proof: Outcome.Proof) : bool =
+        let needs (word: string) : bool =
+            proof.Needs |> List.exists _.Text.Contains(word)
+
+        match failure.Cause with
+        | Some ErrorKind.EmptyQuorum -> needs "quorum sizes"
+        | Some ErrorKind.Overflow -> needs "overflow"
+        | Some ErrorKind.RangeTooLarge -> needs "range"
+        | _ -> false
+
+    match proofOf solver program Outcome.Claim.NoErrors with
+    | Some proof when isAssumedAway proof -> Subject.Outcome.Excused "the MODEL violates a `needs` line of the proof"
+    | proof -> judge $"the absence of errors ({failure.Message})" false proof.IsSome
 
 let private compare (solver: Solver.ISolver) (subject: Subject) : Subject.Outcome =
-    let judge (what: string) (holds: bool) (isProved: bool) : Subject.Outcome =
-        match isProved, holds with
-        | true, false -> Subject.Outcome.Differs $"prove proves {what}, which the checker refutes"
-        | false, true -> Subject.Outcome.Skipped
-        | _ -> Subject.Outcome.Agrees
-
     match subject.Space.Ending with
-    // This error is about the MODEL's universes, which a proof for every size does not have.
-    | Exploration.Ending.Failed failure when failure.Cause = Some ErrorKind.EmptyUniverse -> Subject.Outcome.Skipped
-    | Exploration.Ending.Failed failure ->
-        proves solver subject.Program Outcome.Claim.NoErrors
-        |> judge $"the absence of errors ({failure.Message})" false
+    | Exploration.Ending.Failed failure when isInStep subject.Program failure ->
+        compareError solver subject.Program failure
     | _ ->
         subject.Claims
         |> List.truncate 1
         |> List.map (fun claim ->
-            proves solver (CloseCalls.claiming claim.Formula subject.Program) (Outcome.Claim.Invariant "Claim")
+            proofOf solver (CloseCalls.claiming claim.Formula subject.Program) (Outcome.Claim.Invariant "Claim")
+            |> Option.isSome
             |> judge (Show.expr subject.Program claim.Formula) claim.Holds)
         |> combine
 

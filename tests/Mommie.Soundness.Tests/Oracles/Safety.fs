@@ -1,6 +1,7 @@
 /// Oracles for invariants and errors: reductions on and off, the search engine, limits and rewrites.
 module internal Mommie.Soundness.Tests.Oracles.Safety
 
+open Mommie.Core.Text
 open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
@@ -88,7 +89,7 @@ let private blamesQuorum (program: Program) (space: Space) : bool =
     | Ending.Failed failure when failure.Cause = Some ErrorKind.RetiredStatement ->
         program.Nodes
         |> List.collect _.Transitions
-        |> List.exists (fun t -> t.Span = failure.Span && List.exists (isBlamed failure) t.When)
+        |> List.exists (fun t -> Span.same t.Span failure.Span && List.exists (isBlamed failure) t.When)
     | _ -> false
 
 /// Excuses the error of a search that tracks more types than the other, if a quorum is blamed for it.
@@ -97,6 +98,15 @@ let private excusingQuorum (program: Program) (tracking: Space) (other: Space) (
         Outcome.Excused "a quorum of a tracked type may use a retired statement although others suffice"
     else
         outcome
+
+/// Whether the space ends because a condition of LIES is undefined.
+let private failsInLies (model: Model) (space: Space) : bool =
+    match space.Ending with
+    | Ending.Failed failure ->
+        model.Lies
+        |> List.collect _.Conditions
+        |> List.exists (fun condition -> Span.same condition.Span failure.Span || Span.isWithin condition.Span failure.Span)
+    | _ -> false
 
 let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
     let engine () : Outcome =
@@ -115,6 +125,8 @@ let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
             match areSame ("the default", subject.Space) ("the unreduced search", space) with
             | Outcome.Agrees when space.States % 3L = 0L && (space.Ending.IsExhausted || space.Ending.IsFailed) ->
                 combine [ Outcome.Agrees; engine () ]
+            | Outcome.Differs _ when off.Contains Reduction.Lies && failsInLies subject.Model space ->
+                Outcome.Excused "LIES is evaluated only on lies that a pattern examines"
             | outcome when off.Contains Reduction.Deliver ->
                 excusingQuorum subject.Program subject.Space space outcome |> excusingLies subject
             | outcome when off.Contains Reduction.Lies -> excusingLies subject outcome

@@ -23,6 +23,13 @@ let private goals: (Construct * Position)[] =
 
     Array.append pairs (Array.filter isRemote pairs)
 
+/// The pairs that the seed's program aims at.
+let goalsOf (seed: int) : (Construct * Position) list =
+    [
+        for i in 0 .. goalsPerProgram - 1 ->
+            goals[int ((int64 seed * int64 goalsPerProgram + int64 i) * 7919L % int64 goals.Length)]
+    ]
+
 let private outerPositions: Position list =
     every<Position>()
     |> List.except (Position.Known :: Position.Published :: patternParts)
@@ -316,11 +323,8 @@ let private model (scope: Scope) (items: string list) : string list =
 let generate (seed: int) : string =
     let choices = Choices seed
 
-    for i in 0 .. goalsPerProgram - 1 do
-        let index =
-            (int64 seed * int64 goalsPerProgram + int64 i) * 7919L % int64 goals.Length
-
-        choices.Pending.Add(focusOn choices goals[int index])
+    for goal in goalsOf seed do
+        choices.Pending.Add(focusOn choices goal)
 
     let schema = schemaOf choices
 

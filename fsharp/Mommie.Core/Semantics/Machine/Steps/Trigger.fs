@@ -61,6 +61,10 @@ let private failsOnlyEarly (model: Model) (p: Pattern) : bool =
     && List.forall isSafe p.Fields
     && List.forall Totality.total (p.Where @ List.collect (fun (l: LieRestriction) -> l.Conditions) model.Lies)
 
+/// Whether the plan binds every name that WHERE reads. A diagnosis matches a prefix of the steps.
+let private isComplete (t: TransitionPlan) : bool =
+    t.Steps.Length = t.Transition.When.Length + t.Transition.Picks.Length
+
 /// The shortcut for the pattern of a trigger with index `i`. There is none if the node holds statements, since matching changes what it holds.
 let private shortcut (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: int) : Shortcut =
     let plan = compiler.World.Plan
@@ -89,6 +93,7 @@ let private shortcut (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i:
             Shortcut.None
     elif
         isThis last
+        && isComplete t
         && List.exists (Order.readsTrigger t.Transition) conjuncts
         && failsOnlyEarly plan.Model p
         && last.After |> List.forall (fun filter -> Totality.total filter.Value)
@@ -107,7 +112,7 @@ let private demand (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: i
         match List.tryLast t.Steps with
         | Some {
                    Conjunct = Order.MatchPattern(last, _)
-               } -> last = i
+               } -> last = i && isComplete t
         | _ -> false
 
     let conjuncts =
