@@ -27,7 +27,7 @@ internal sealed class Generated
     private readonly Type standInType;
     private readonly WireWriter writer;
 
-    private Generated(NodeProgram program, NodeSetting setting)
+    internal Generated(NodeProgram program, NodeSetting setting)
     {
         Program = program;
         Setting = setting;
@@ -119,10 +119,40 @@ internal sealed class Generated
     /// <summary>A node with a stand-in that names its results by the calls that led to them, as traces do.</summary>
     internal INodeCore Create(Principal me, IReadOnlyList<string> reads, INodeHost host)
     {
-        var standIn = (StandIn)Activator.CreateInstance(standInType)!;
+        var standIn = NewStandIn();
         standIn.TellCalls(reads);
-        standInType.GetMethod("Use")!.Invoke(standIn, [formats.GetType().GetProperty("Constants")!.GetValue(formats)]);
         return Program.Create(Setting, me, standIn, host);
+    }
+
+    /// <summary>A stand-in that records its calls in the notes.</summary>
+    internal StandIn NewStandIn(CallNotes notes)
+    {
+        var standIn = NewStandIn();
+        standIn.TellCalls(notes);
+        return standIn;
+    }
+
+    /// <summary>The generated class with the role sets and constants.</summary>
+    internal object Constants => formats.GetType().GetProperty("Constants")!.GetValue(formats)!;
+
+    /// <summary>A generated type, by its name.</summary>
+    internal Type TypeNamed(string name) =>
+        standInType.Assembly.GetType($"{standInType.Namespace}.{name}", throwOnError: true)!;
+
+    /// <summary>The statement with its record decoded.</summary>
+    internal Statement Decode(WireStatement wire) =>
+        new(
+            wire.Issuer,
+            wire.Verifiers,
+            wire.Auditors,
+            (IRecord)BytesOf(Program.RecordTypes[wire.RecordType]).Read(wire.Record)
+        );
+
+    private StandIn NewStandIn()
+    {
+        var standIn = (StandIn)Activator.CreateInstance(standInType)!;
+        standInType.GetMethod("Use")!.Invoke(standIn, [Constants]);
+        return standIn;
     }
 
     private static IReadOnlyList<EmittedFile> Emitted(string text)

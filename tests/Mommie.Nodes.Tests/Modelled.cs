@@ -12,6 +12,7 @@ internal sealed class Modelled
     private Modelled(string text, Core.Model.Tree.Program program, Core.Model.Tree.Model model)
     {
         Text = text;
+        Tree = program;
         Model = model.Name;
         var reductions = SetModule.Empty<Plan.Reduction>();
         var started = Start.start(Plan.make(reductions, program, model));
@@ -44,6 +45,9 @@ internal sealed class Modelled
     /// <summary>The text of the program.</summary>
     internal string Text { get; }
 
+    /// <summary>The typed program.</summary>
+    internal Core.Model.Tree.Program Tree { get; }
+
     /// <summary>The name of the MODEL.</summary>
     internal string Model { get; }
 
@@ -59,6 +63,16 @@ internal sealed class Modelled
 
     /// <summary>The EXTERN READS functions.</summary>
     internal IReadOnlyList<string> Reads { get; }
+
+    /// <summary>Whether the first MODEL has well-defined constants and an allowed fault placement.</summary>
+    internal static bool CanStart(Core.Model.Tree.Program program)
+    {
+        var plan = Plan.make(SetModule.Empty<Plan.Reduction>(), program, program.Models.Head);
+        return plan.Problems.IsEmpty
+            && Start.start(plan) is { IsOk: true } started
+            && Start.assumptions(started.ResultValue).IsEmpty
+            && Start.placements(started.ResultValue).IsOk;
+    }
 
     /// <summary>A program with each of its MODELs.</summary>
     internal static IEnumerable<Modelled> Of(string text)

@@ -19,9 +19,16 @@ internal sealed partial class Schedule : INodeWitness
     private readonly Random random;
     private readonly NodeTrace trace;
     private readonly SortedDictionary<string, INodeCore> nodes = new(StringComparer.Ordinal);
+    private readonly Dictionary<Principal, NodeCore> cores = [];
     private readonly List<(Principal To, WireStatement Statement, bool IsCited)> inFlight = [];
     private readonly List<Statement> said = [];
     private readonly List<Principal> liars;
+    private readonly CallNotes notes = new();
+
+    // A node's twins repeat its calls later, and their answers do not belong in the trace.
+    private readonly CallNotes twinNotes = new();
+    private readonly List<TraceStep> steps = [];
+    private readonly List<ObservedFiring> firings = [];
     private TimeSpan now;
     private long firingsBefore;
 
@@ -40,15 +47,21 @@ internal sealed partial class Schedule : INodeWitness
         this.model = model;
         random = new(seed);
         liars = model.Placements[random.Next(model.Placements.Count)];
-        trace = new(new(program.Program.Name, "test.mommie", model.Text, model.Model, liars));
+        notes.KeepAnswers();
+        trace = new(new(program.Program.Name, "test.mommie", model.Text, model.Model, liars))
+        {
+            Answers = notes.TakeAnswers,
+        };
         foreach (var role in program.Program.Roles)
         foreach (var me in model.Setting.Members[role.Set])
             if (!liars.Contains(me) && !nodes.ContainsKey(me.Name))
             {
                 INodeCore Make(INodeHost host)
                 {
-                    var core = program.Create(me, model.Reads, host);
-                    ((NodeCore)core).Witness = this;
+                    var standIn = program.NewStandIn(cores.ContainsKey(me) ? twinNotes : notes);
+                    var core = (NodeCore)program.Program.Create(program.Setting, me, standIn, host);
+                    cores.TryAdd(me, core);
+                    core.Witness = this;
                     return core;
                 }
 
@@ -67,6 +80,24 @@ internal sealed partial class Schedule : INodeWitness
 
     /// <summary>Why a node had to stop: then the run ends there, too.</summary>
     internal string? Stopped { get; private set; }
+
+    /// <summary>The exception that stopped it, unless that was an ASSERT.</summary>
+    internal Exception? StopCause { get; private set; }
+
+    /// <summary>Where and when each step of the trace happened.</summary>
+    internal IReadOnlyList<TraceStep> Steps => steps;
+
+    /// <summary>The firings of all nodes, in order.</summary>
+    internal IReadOnlyList<ObservedFiring> Observed => firings;
+
+    /// <summary>The calls of all applications.</summary>
+    internal CallNotes Notes => notes;
+
+    /// <summary>The honest nodes.</summary>
+    internal IEnumerable<NodeCore> Cores => cores.Values;
+
+    /// <summary>Whether a firing's held statements are kept, for <see cref="Observed"/>.</summary>
+    internal bool KeepsKnowledge { get; init; }
 
     private bool IsOver => IsRestless || Stopped is not null;
 
@@ -98,6 +129,16 @@ internal sealed partial class Schedule : INodeWitness
     /// <summary>Holds the run against the program.</summary>
     internal ReplayReport Replay() => Traces.Replay(new("test.mommie", model.Text), new("test.trace", Trace()));
 
+    /// <summary>The same for its first steps.</summary>
+    internal ReplayReport Replay(int count) =>
+        Traces.Replay(
+            new("test.mommie", model.Text),
+            new("test.trace", string.Join('\n', Trace().Split('\n').Take(1 + count)) + "\n")
+        );
+
+    /// <summary>The statements that a node holds now.</summary>
+    internal StatementPool KnowledgeOf(NodeCore core) => new([.. core.HeldStatements.Select(program.Decode)]);
+
     /// <summary>
     /// An instance that the program enables with what its node holds, and that has not fired. Where there was always another delay
     /// to wait for, those that wait for one are not looked at.
@@ -109,23 +150,40 @@ internal sealed partial class Schedule : INodeWitness
     {
         using var text = new StringWriter();
         trace.WriteTo(text);
-        return text.ToString();
+        return notes.Tell(text.ToString());
     }
 
     void INodeWitness.Fired(NodeFiring firing)
     {
         said.AddRange(firing.Published);
         trace.Fired(firing);
+        steps.Add(new(firing.Node, now, firing.Transition));
+        if (KeepsKnowledge)
+            firings.Add(new(firing, KnowledgeOf(cores[firing.Node])));
         IsRestless = Firings - firingsBefore > MaxFirings;
         if (IsRestless)
             throw new NodeStoppedException("the run is over");
     }
 
-    void INodeWitness.Held(Principal node, Statement statement) => trace.Held(node, statement);
+    void INodeWitness.Held(Principal node, Statement statement) => TraceHeld(node, statement);
 
-    void INodeWitness.Called(Principal node, NodeCall call) => trace.Called(node, call);
+    void INodeWitness.Called(Principal node, NodeCall call)
+    {
+        trace.Called(node, call);
+        steps.Add(new(node, now, null));
+    }
 
-    void INodeWitness.Dropped(Principal node, string input) => trace.Dropped(node, input);
+    void INodeWitness.Dropped(Principal node, string input)
+    {
+        trace.Dropped(node, input);
+        steps.Add(new(node, now, null));
+    }
+
+    private void TraceHeld(Principal node, Statement statement)
+    {
+        trace.Held(node, statement);
+        steps.Add(new(node, now, null));
+    }
 
     private void Step()
     {
@@ -191,9 +249,17 @@ internal sealed partial class Schedule : INodeWitness
         }
     }
 
-    // A statement that a fresh node would hold counts as delivered, so that the replay shows what dropping it has disabled.
+    // An honest statement counts as delivered, as does a lie that a fresh node would hold. The replay then shows what
+    // dropping it has disabled.
     private void TraceDropped(Principal to, WireStatement statement)
     {
+        if (!liars.Contains(statement.Issuer))
+        {
+            if (statement.Verifiers.Contains(to) || statement.Auditors.Contains(to))
+                TraceHeld(to, program.Decode(statement));
+            return;
+        }
+
         var fresh = (NodeCore)program.Create(to, model.Reads, new Host(this, to));
         fresh.Witness = this;
         fresh.Start(now);
@@ -237,7 +303,7 @@ internal sealed partial class Schedule : INodeWitness
         catch (NodeStoppedException e)
         {
             if (!IsRestless)
-                Stopped = e.Message;
+                (Stopped, StopCause) = (e.Message, e.InnerException);
         }
     }
 
@@ -248,6 +314,8 @@ internal sealed partial class Schedule : INodeWitness
     {
         public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing)
         {
+            if (run.KeepsKnowledge)
+                run.firings[^1].Citations.AddRange(citing.Select(c => (run.program.Decode(statement), run.program.Decode(c))));
             foreach (var verifier in statement.Verifiers.Where(v => v != me))
             {
                 run.inFlight.AddRange(citing.Select(c => (verifier, c, true)));

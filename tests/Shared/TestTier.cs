@@ -11,6 +11,12 @@ internal static class TestTier
     /// <summary><c>./test.sh --update</c>: tests rewrite their expected files.</summary>
     internal static bool UpdatesExpected { get; } = IsSet("MOMMIE_UPDATE");
 
+    /// <summary><c>MOMMIE_SEEDS=FIRST:COUNT</c>: the programs of a campaign, instead of its tier's.</summary>
+    internal static (int First, int Count)? Seeds { get; } =
+        Environment.GetEnvironmentVariable("MOMMIE_SEEDS")?.Split(':') is [var first, var count]
+            ? (int.Parse(first), int.Parse(count))
+            : null;
+
     /// <summary>The size of a corpus or soak in the current tier.</summary>
     internal static T Size<T>(T quick, T full) => IsLong ? full : quick;
 

@@ -125,7 +125,7 @@ let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
             match areSame ("the default", subject.Space) ("the unreduced search", space) with
             | Outcome.Agrees when space.States % 3L = 0L && (space.Ending.IsExhausted || space.Ending.IsFailed) ->
                 combine [ Outcome.Agrees; engine () ]
-            | Outcome.Differs _ when off.Contains Reduction.Lies && failsInLies subject.Model space ->
+            | Outcome.Differs _ when subject.Space.Ending.IsExhausted && failsInLies subject.Model space ->
                 Outcome.Excused "LIES is evaluated only on lies that a pattern examines"
             | outcome when off.Contains Reduction.Deliver ->
                 excusingQuorum subject.Program subject.Space space outcome |> excusingLies subject

@@ -1,0 +1,201 @@
+using System.Reflection;
+using Mommie.Core.Model;
+using Mommie.Runtime;
+using Mommie.Runtime.Nodes;
+
+namespace Mommie.Nodes.Tests.Campaign;
+
+/// <summary>
+/// Treats the firings of a run that the reference semantics accepts as hand-written bodies. The assertions must accept each,
+/// and reject it with any one effect missing or with bindings for which the transition is disabled.
+/// </summary>
+internal sealed class AssertionOracle(Modelled model, Generated program, Action<string> count)
+{
+    private const int MaxFirings = 40;
+    private const BindingFlags Unwrapped = BindingFlags.DoNotWrapExceptions;
+
+    /// <summary>The first disagreement, or null.</summary>
+    internal string? Compare(Schedule run)
+    {
+        var applications = run.Cores.ToDictionary(core => core.Me, _ => NewApplication(run.Notes));
+        var roles = run.Cores.ToDictionary(core => core.Me, core => core.Role);
+        foreach (var observed in run.Observed.Take(MaxFirings))
+        {
+            var me = observed.Firing.Node;
+            if (Compare(roles[me], observed, applications[me]) is { } difference)
+                return difference;
+        }
+
+        return run is { IsRestless: false, Stopped: null } && run.Observed.Count <= MaxFirings
+            ? run.Cores.Select(core => DisabledBindings(run, core, applications[core.Me])).FirstOrDefault(d => d != null)
+            : null;
+    }
+
+    private static IEnumerable<(string Name, NodeFiring Firing)> Mutants(NodeFiring firing)
+    {
+        var changed = firing.After.Zip(firing.Before).ToList().FindIndex(v => !v.First.Value.Equals(v.Second.Value));
+        if (changed >= 0)
+            yield return (
+                "an assignment",
+                firing with { After = [.. firing.After.Select((v, i) => i == changed ? firing.Before[i] : v)] }
+            );
+        if (firing.Published.Count > 0)
+            yield return ("a statement", firing with { Published = [.. firing.Published.Distinct().Skip(1)] });
+        if (firing.Outputs.Count > 0)
+            yield return ("an output", firing with { Outputs = [.. firing.Outputs.Skip(1)] });
+    }
+
+    // Whether a match depends on nothing but the bindings and the state, for a statement that the node verifies.
+    private static bool IsDecidedByBindings(Tree.Transition t) =>
+        t is { On: null, Delay: null, Picks.IsEmpty: true, When: [{ Binder: not null, Auditor.IsNoAuditor: true } p] }
+        && (p.Issuer.IsOneOf || (p.Issuer.IsAnyIssuer && !Walk.patternExprs(p).SelectMany(Walk.all).Any(e => e.Node.IsIssuer)));
+
+    private static string Pascal(string name) => char.ToUpperInvariant(name[0]) + name[1..];
+
+    private string? Compare(string role, ObservedFiring observed, Application? application)
+    {
+        var firing = observed.Firing;
+        var body = program.TypeNamed(role + (firing.Transition == "INIT" ? "Init" : firing.Transition));
+        var bindings = firing.Bindings.Select(b => b.Value).ToArray();
+
+        // The node's own EXTERN calls are not recorded, so the body spec repeats them on a second application.
+        application?.Calls.Clear();
+        if (RunSpec(body, Recorder(role, firing.Node, firing.Before, observed.Knowledge, application), bindings) is { } error)
+            return $"assertions reject {firing.Transition}: {error}";
+
+        var calls = application?.Calls.ToList() ?? [];
+        BodyAssertionException? Check(NodeFiring effects)
+        {
+            var seen = Recorder(role, firing.Node, firing.Before, observed.Knowledge, application);
+            Report(role, seen, effects, observed.Citations, calls);
+            BodyAssertionException? found = null;
+            body.GetMethod("Check")!.Invoke(null, Unwrapped, null, [Assertions.Report(e => found = e), seen, .. bindings], null);
+            return found;
+        }
+
+        count("firings that assertions accept");
+        if (Check(firing) is { } rejection)
+            return $"assertions reject {firing.Transition}: {rejection.Message}";
+        foreach (var (name, mutant) in Mutants(firing))
+        {
+            count("mutants that assertions reject");
+            if (Check(mutant) is null)
+                return $"assertions accept {firing.Transition} without {name}";
+        }
+
+        return null;
+    }
+
+    // At rest, a held statement for which a transition never fired is one for which it is disabled or undefined.
+    private string? DisabledBindings(Schedule run, NodeCore core, Application? application)
+    {
+        var node = model.Tree.Nodes.Single(n => n.Role == core.Role);
+        var retired = Walk.nodeStatements(node).Select(s => (s.Node as Tree.StatementNode.Retire)?.Item.Record).ToList();
+        var own = run.Observed.Select(o => o.Firing).Where(f => f.Node == core.Me).ToList();
+        var knowledge = run.KnowledgeOf(core);
+        foreach (var t in node.Transitions.Where(t => IsDecidedByBindings(t) && !retired.Contains(t.When.Head.Record)))
+        foreach (var held in knowledge.Statements(program.TypeNamed(t.When.Head.Record)))
+        {
+            object[] bindings = t.When.Head.Issuer.IsOneOf ? [held.Issuer, held.Record] : [held.Record];
+            var hasFired = own.Any(f => f.Transition == t.Name && f.Bindings.Select(b => b.Value).SequenceEqual(bindings));
+            if (hasFired || !held.Verifiers.Contains(core.Me))
+                continue;
+            count("bindings that assertions reject");
+            var recorder = Recorder(core.Role, core.Me, own[^1].After, knowledge, application);
+            if (RunSpec(program.TypeNamed(core.Role + t.Name), recorder, bindings) is null)
+                return $"assertions accept {t.Name} for {held}, for which it is disabled";
+        }
+
+        return null;
+    }
+
+    // Why the body spec does not run to its end, or null.
+    private static string? RunSpec(Type body, NodeRecorder recorder, object[] bindings)
+    {
+        try
+        {
+            body.GetMethod("Spec", BindingFlags.Static | BindingFlags.NonPublic)!
+                .Invoke(null, Unwrapped, null, [recorder, .. bindings], null);
+            return null;
+        }
+        catch (Exception error) when (error is RunDiverged || NodeCore.HasNoValue(error))
+        {
+            return error.Message;
+        }
+    }
+
+    private void Report(
+        string role,
+        NodeRecorder seen,
+        NodeFiring firing,
+        List<(Statement Carrier, Statement Cited)> citations,
+        List<ExternCall> calls
+    )
+    {
+        seen.GetType().GetMethod("SetAfter")!.Invoke(seen, [State(role, firing.After)]);
+        foreach (var said in firing.Published)
+        {
+            var cited = citations.Where(c => c.Carrier == said).Select(c => c.Cited);
+            seen.Publish(new Publication(said.Verifiers, said.Auditors, said.Record) { Citing = [.. cited] });
+        }
+
+        foreach (var output in firing.Outputs)
+            seen.GetType().GetMethod("Emit" + Pascal(output.Port))!.Invoke(seen, [.. output.Arguments]);
+        foreach (var call in calls)
+        {
+            var declared = model.Tree.Externs.Single(e => Pascal(e.Name) == call.Name);
+            if (declared.Kind.IsReads)
+                seen.Calls.ObserveRead(declared.Name, call.Result, [.. call.Arguments]);
+            else if (!declared.Kind.IsPure)
+                seen.Calls.Observe(declared.Name, call.Result, [.. call.Arguments]);
+        }
+    }
+
+    private NodeRecorder Recorder(
+        string role,
+        Principal me,
+        IReadOnlyList<(string Name, object Value)> variables,
+        IKnowledge knowledge,
+        Application? application
+    )
+    {
+        object[] start = [me, program.Constants, State(role, variables)];
+        object[] arguments = application is null ? [.. start, knowledge] : [.. start, application, knowledge];
+        return (NodeRecorder)Activator.CreateInstance(program.TypeNamed(role + "Recorder"), arguments)!;
+    }
+
+    private object State(string role, IReadOnlyList<(string Name, object Value)> variables)
+    {
+        var state = Activator.CreateInstance(program.TypeNamed(role + "State"))!;
+        foreach (var (name, value) in variables)
+            state.GetType().GetProperty(Pascal(name))!.SetValue(state, value);
+        return state;
+    }
+
+    private Application? NewApplication(CallNotes notes)
+    {
+        if (model.Tree.Externs.IsEmpty)
+            return null;
+        var externs = program.TypeNamed($"I{model.Tree.Name}Externs");
+        var application = (Application)DispatchProxy.Create(externs, typeof(Application));
+        application.StandIn = program.NewStandIn(notes);
+        return application;
+    }
+
+    /// <summary>Logs the calls of a stand-in.</summary>
+#pragma warning disable CA1852 // DispatchProxy derives from it.
+    internal class Application : DispatchProxy
+#pragma warning restore CA1852
+    {
+        internal StandIn? StandIn { get; set; }
+
+        internal List<ExternCall> Calls { get; } = [];
+
+        protected override object? Invoke(MethodInfo? targetMethod, object?[]? args)
+        {
+            var result = targetMethod!.Invoke(StandIn, Unwrapped, null, args, null);
+            Calls.Add(new(targetMethod.Name, args!, result));
+            return result;
+        }
+    }
+}

@@ -1,0 +1,19 @@
+using Mommie.Runtime;
+using Mommie.Runtime.Nodes;
+
+namespace Mommie.Nodes.Tests;
+
+/// <summary>One step of a trace.</summary>
+/// <param name="Node">Where it happened.</param>
+/// <param name="Time">When, in virtual time.</param>
+/// <param name="Transition">What fired; null for a delivery or a call.</param>
+internal sealed record TraceStep(Principal Node, TimeSpan Time, string? Transition);
+
+/// <summary>A firing of a generated node.</summary>
+/// <param name="Firing">Its bindings and effects.</param>
+/// <param name="Knowledge">What the node held when it began.</param>
+internal sealed record ObservedFiring(NodeFiring Firing, StatementPool Knowledge)
+{
+    /// <summary>What it cited, with the statement that carried each citation.</summary>
+    internal List<(Statement Carrier, Statement Cited)> Citations { get; } = [];
+}
