@@ -87,7 +87,10 @@ let private describe
         use deadline = new CancellationTokenSource(shrinkTime)
 
         let small =
-            Shrink.shrink deadline.Token (difference >> Option.exists (fun text -> isInternal text = isInternal found)) program
+            Shrink.shrink
+                deadline.Token
+                (difference >> Option.exists (fun text -> isInternal text = isInternal found))
+                program
 
         $"seed {seed}, {name}: {defaultArg (difference small) found}\n{Source.print small}\n"
     else

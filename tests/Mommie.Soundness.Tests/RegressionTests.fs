@@ -251,6 +251,35 @@ let private others: Test list =
                 Expect.equal (check defaults text).Verdict Verdict.Violated "the verdict"
             }
 
+        program
+            "FAULTS { S BYZANTINE; } RECORD Y { }"
+            ""
+            "INIT @@{ hit <- KNOWN [_, ME, NOONE] Y; @@}
+             TRANSITION Go UNLESS [_, ME, (LET a = 1 : LET b = a : IF a == b THEN S ELSE {})] Y WITHIN tick @@{ @@}"
+            (neverHit "S = { s1 }; FAULTY = { s1 };")
+        |> violates "an auditor slot may bind names of its own" "Quiet"
+
+        program
+            "RECORD Y { Int n; }"
+            "INIT @@{ PUBLISH [ME, T, NOONE] Y(0); @@}"
+            "TRANSITION Go UNLESS [_, ME, NOONE] Y y {{ WHERE 1 / y.n > 0; }} WITHIN tick @@{ hit <- TRUE; @@}"
+            plainModel
+        |> states "an UNLESS that may be undefined has a bound line" "in a negated pattern of Go"
+
+        program
+            "FAULTS { S BYZANTINE; } RECORD Y { Int n; }"
+            ""
+            "TRANSITION Go WHEN [_, ME, (IF 1 / y.n > 0 THEN S ELSE {})] Y y @@{ @@}"
+            "INVARIANT Any : TRUE  MODEL m { S = { s1 }; T = { t1 }; FAULTY = { s1 }; INT 0 .. 1; }"
+        |> violates "an auditor slot is evaluated for a lie too" "zero"
+
+        program
+            "RECORD Y { } EXTERN PURE Bool isWorthCiting(Bool b);"
+            "INIT @@{ PUBLISH [ME, { ME } UNION T, T] Y() CITING [_, _, T] Y {{ WHERE isWorthCiting(TRUE); }}; @@}"
+            "TRANSITION Drop @@{ RETIRE [_, ME, NOONE] Y; @@}  TRANSITION Use WHEN [_, ME, NOONE] Y @@{ hit <- TRUE; @@}"
+            plainModel
+        |> violates "the RETIRE check tries each result of a PURE EXTERN that only a CITING calls" "retired"
+
         test "TLA+ binds the record of a quorum whose field test names it" {
             let text =
                 program

@@ -218,7 +218,10 @@ let private filters (translate: Env -> Expr -> Value) (env: Env) (m: Match) : Te
 let private quorumSize (translate: Env -> Expr -> Value) (env: Env) (size: Expr) : Term =
     let term = termOf (coerce Sort.Int (translate env size))
     let isPositive = atMost (number 1L) term
-    let isConstant = term.Free.IsEmpty && not term.ReadsState && not (symbolsOf term).IsEmpty
+
+    let isConstant =
+        term.Free.IsEmpty && not term.ReadsState && not (symbolsOf term).IsEmpty
+
     let excuse = if isConstant then quorumSizesArePositive else no
     require env size.Span "a quorum size below 1" (disj [ isPositive; excuse ])
     term

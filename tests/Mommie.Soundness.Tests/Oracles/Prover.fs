@@ -14,7 +14,8 @@ open Mommie.Soundness.Tests.Oracles.Subject
 
 /// Without sampled states, nothing but the encoding keeps a false lemma out.
 let private proofOf (solver: Solver.ISolver) (program: Program) (claim: Outcome.Claim) : Outcome.Proof option =
-    use deadline = new CancellationTokenSource(TimeSpan.FromSeconds(if claim.IsNoErrors then 1.0 else 0.3))
+    use deadline =
+        new CancellationTokenSource(TimeSpan.FromSeconds(if claim.IsNoErrors then 1.0 else 0.3))
 
     let request: Outcome.Request =
         {

@@ -99,13 +99,55 @@ let private excusingQuorum (program: Program) (tracking: Space) (other: Space) (
     else
         outcome
 
+/// Excuses a retired statement's use that only one of two programs reports, if the other cites its type through a NODE function.
+let private excusingCitations (failing: Space) (program: Program, other: Space) (outcome: Outcome) : Outcome =
+    let citesInexactly (failure: Firing.Failure) (p: Pattern) : bool =
+        failure.Message.Contains $"has retired: {p.Record}("
+        && Walk.patternExprs p |> List.exists (Walk.exists _.Node.IsCallNodeFunction)
+
+    let cited =
+        program.Nodes
+        |> List.collect RetireCheck.publishes
+        |> List.collect Walk.citedPatterns
+
+    match failing.Ending with
+    | Ending.Failed failure when
+        outcome.IsDiffers
+        && other.Ending.IsExhausted
+        && List.exists (citesInexactly failure) cited
+        ->
+        Outcome.Excused "a citation that calls a NODE function is taken to match its whole type"
+    | _ -> outcome
+
 /// Whether the space ends because a condition of LIES is undefined.
 let private failsInLies (model: Model) (space: Space) : bool =
     match space.Ending with
     | Ending.Failed failure ->
         model.Lies
         |> List.collect _.Conditions
-        |> List.exists (fun condition -> Span.same condition.Span failure.Span || Span.isWithin condition.Span failure.Span)
+        |> List.exists (fun condition ->
+            Span.same condition.Span failure.Span
+            || Span.isWithin condition.Span failure.Span)
+    | _ -> false
+
+/// Whether the space ends with an error inside a negated pattern, of which a `bound` line warns.
+let private failsInNegation (program: Program) (space: Space) : bool =
+    let negated =
+        [
+            for _, looks in List.collect (Polarity.ofNode >> snd) program.Nodes do
+                for look in looks do
+                    if look.Sense.IsNegatedGuard then
+                        yield! Walk.patternExprs look.Pattern
+        ]
+
+    let mayCause (failure: Firing.Failure) : Expr -> bool =
+        Failures.exists program (fun e _ -> Span.same e.Span failure.Span || Span.isWithin e.Span failure.Span)
+
+    match space.Ending with
+    | Ending.Failed failure ->
+        List.exists (mayCause failure) negated
+        && (make stateReductions program program.Models.Head).Bounds
+           |> List.exists _.Contains("in a negated pattern")
     | _ -> false
 
 let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
@@ -127,8 +169,15 @@ let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
                 combine [ Outcome.Agrees; engine () ]
             | Outcome.Differs _ when subject.Space.Ending.IsExhausted && failsInLies subject.Model space ->
                 Outcome.Excused "LIES is evaluated only on lies that a pattern examines"
+            | Outcome.Differs _ when
+                off.Contains Reduction.Deliver
+                && subject.Space.Ending.IsExhausted
+                && failsInNegation subject.Program space
+                ->
+                Outcome.Excused "a negated pattern is evaluated only on held statements"
             | outcome when off.Contains Reduction.Deliver ->
-                excusingQuorum subject.Program subject.Space space outcome |> excusingLies subject
+                excusingQuorum subject.Program subject.Space space outcome
+                |> excusingLies subject
             | outcome when off.Contains Reduction.Lies -> excusingLies subject outcome
             | outcome -> outcome
 
@@ -160,12 +209,17 @@ let private afterRewrite (rewrite: Rewrites.Rewrite) (subject: Subject) : Outcom
     let before = "the program", subject.Space
 
     rewrite.Apply subject.Program
-    |> Option.bind (fun p -> explore (fun _ -> None) variantStates (make stateReductions p p.Models.Head))
-    |> Option.map (fun space ->
+    |> Option.bind (fun p ->
+        explore (fun _ -> None) variantStates (make stateReductions p p.Models.Head)
+        |> Option.map (fun space -> p, space))
+    |> Option.map (fun (rewritten, space) ->
         let after = "the rewritten program", space
 
         match rewrite.Effect with
-        | Rewrites.Effect.Same -> areSame before after
+        | Rewrites.Effect.Same ->
+            areSame before after
+            |> excusingCitations subject.Space (rewritten, space)
+            |> excusingCitations space (subject.Program, subject.Space)
         | Rewrites.Effect.SameStates -> areSame before after |> excusingQuorum subject.Program space subject.Space
         // A wider MODEL may define what was undefined.
         | Rewrites.Effect.Wider when subject.Space.Ending.IsFailed -> Outcome.Skipped

@@ -636,6 +636,7 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
             (program.Nodes |> List.map calls)
             @ (program.Nodes |> List.collect Walk.nodeExprs |> List.map expressionCalls)
             @ (patterns |> List.map expressionCalls)
+            @ [ RetireCheck.pureExterns program ]
             @ (program.Functions |> List.map (fun f -> expressionCalls f.Body))
             @ (invariants @ Option.toList live |> List.map (fun p -> expressionCalls p.Formula))
             @ (model.Bounds |> List.map (snd >> expressionCalls))

@@ -50,6 +50,16 @@ let citing (records: Set<string>) (p: Publish) : Citation list =
     p.Citing
     |> List.filter (fun c -> records.Contains (snd (Walk.flatten c)).Record)
 
+/// The PURE EXTERNs that the check calls when it matches citations.
+let pureExterns (program: Program) : Set<string> =
+    program.Nodes
+    |> List.collect publishes
+    |> List.collect (citing (recitable program.Nodes))
+    |> List.collect Walk.citationExprs
+    |> Reads.through []
+    |> Set.filter _.IsPure
+    |> Reads.externs
+
 /// The retired record types that a node reads in a KNOWN, and only positively: a running node drops their statements.
 let droppedButKnown (node: Node) : Set<string> =
     let ofInit, ofTransitions = Polarity.ofNode node

@@ -26,6 +26,14 @@ let private ofLoops (node: Node) : string list =
             $"a FOREACH over more than {LoopOrder.mostPermuted} members is run in some orders only"
     ]
 
+/// The expressions that are evaluated for each statement that a pattern examines.
+let private perStatement (p: Pattern) : Expr list =
+    let own = patternBinders p |> List.map _.Name |> Set.ofList
+
+    Walk.patternExprs { p with Where = [] }
+    |> List.filter (fun e -> not (Set.intersect own (Walk.localNames e)).IsEmpty)
+    |> List.append p.Where
+
 /// Overflow is left out: it would put the line under nearly every quorum size.
 let private ofUnevaluated (program: Program) (node: Node) : string list =
     let mayFail (exprs: Expr list) : bool =
@@ -44,6 +52,12 @@ let private ofUnevaluated (program: Program) (node: Node) : string list =
         for t in node.Transitions do
             if mayFail (t.Delay |> Option.bind _.Times |> Option.toList) then
                 $"evaluation errors in the delay of {t.Name} are not checked"
+        for t, looks in snd (Polarity.ofNode node) do
+            if
+                looks
+                |> List.exists (fun look -> look.Sense.IsNegatedGuard && mayFail (perStatement look.Pattern))
+            then
+                $"evaluation errors in a negated pattern of {t.Name} are found only for statements that its node holds"
     ]
 
 /// A lie is taken in with ANYONE for an auditor slot that is not closed, and then satisfies the type's other slots too.

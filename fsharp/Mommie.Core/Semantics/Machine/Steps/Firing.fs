@@ -85,6 +85,20 @@ let inputLimits (started: Started) : int64[][] =
     world.Instances
     |> Array.map (fun i -> i.Plan.Inputs |> List.map (most i) |> Array.ofList)
 
+/// Code for a closed expression, which may bind names of its own while the context has a trigger's frame or none.
+let private inOwnFrame (scope: Scope) (code: Code) : Code =
+    if scope.Size = 0 then
+        code
+    else
+        fun ctx ->
+            let outer = ctx.Frame
+            ctx.Frame <- Array.zeroCreate scope.Size
+
+            try
+                code ctx
+            finally
+                ctx.Frame <- outer
+
 /// The forms in which lies about a tracked type arrive, by role and tracked index: as an intended verifier, and the auditors.
 let lieForms (started: Started) : Map<string, (bool * Code) list[]> =
     started.World.Plan.Nodes
@@ -100,7 +114,7 @@ let lieForms (started: Started) : Map<string, (bool * Code) list[]> =
                     match f.Auditors with
                     | NoAuditor -> fun _ -> emptySet
                     | UniversallyAuditable -> fun _ -> Pool.everyone
-                    | AllAuditors e -> started.Compiler.Expr scope e
+                    | AllAuditors e -> inOwnFrame scope (started.Compiler.Expr scope e)
 
                 f.Mine, auditors))
         |> Array.ofList)

@@ -80,7 +80,9 @@ let private shortcut (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i:
         t.Transition.Where
         |> Option.toList
         |> List.collect Walk.conjuncts
-        |> List.takeWhile (fun c -> Set.isEmpty (Set.intersect own (Walk.localNames c)) && not (Order.mayReadStatements c))
+        |> List.takeWhile (fun c ->
+            Set.isEmpty (Set.intersect own (Walk.localNames c))
+            && not (Order.mayReadStatements c))
 
     let last = List.last t.Steps
 
@@ -121,7 +123,9 @@ let private demand (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: i
     let guard, rest =
         match p.Issuer, p.Binder with
         | (AnyIssuer | ThePrincipal _ | OneOf _), Some b when isLast ->
-            let guard = conjuncts |> List.takeWhile (fun c -> Totality.total c && not (Order.mayReadStatements c))
+            let guard =
+                conjuncts
+                |> List.takeWhile (fun c -> Totality.total c && not (Order.mayReadStatements c))
 
             guard |> List.filter (fun c -> (Walk.localNames c).Contains b.Name), List.skip guard.Length conjuncts
         | _ -> [], conjuncts

@@ -72,8 +72,9 @@ let compile (request: Request) (issuer: Expr option) (isSet: bool) : Matcher =
          | Some issuers -> contains (issuers ctx) c.Issuer
          | None -> true)
         && (not auditorsPerCandidate
-            || lies.IsBuilt c
-            || Pool.covers c.Auditors (conditions.Auditors ctx))
+            // A built lie has whatever auditors are asked for, but they may be undefined.
+            || Pool.covers c.Auditors (conditions.Auditors ctx)
+            || lies.IsBuilt c)
 
     let search (ctx: Context) next (asked: Asked) =
         // The same record of the same issuer under other auditors is the same match, unless the use is kept.
