@@ -123,4 +123,21 @@ public sealed class IntakeTests
         Assert.Equal("{1}", Seen(Others, "r1", "r3"));
         Assert.Equal("{}", Seen(Others, "r1", "r2", node: "r2"));
     }
+
+    [Theory]
+    [InlineData("FOREACH (c IN C) { PUBLISH [ME, c, NOONE] Order(n); }", "", "{}")]
+    [InlineData("FOREACH (r IN R) { PUBLISH [ME, r, NOONE] Order(n); }", "", "{1}")]
+    [InlineData("FOREACH (r IN R) { PUBLISH [ME, { r } INTERSECT { BACKUP }, NOONE] Order(n); }", "", "{}")]
+    [InlineData("FOREACH (c IN C) { PUBLISH [ME, R, c] Order(n); }", "r2", "{}")]
+    [InlineData("FOREACH (c IN C) { PUBLISH [ME, R, c] Order(n); }", "c1", "{1}")]
+    public void A_slot_that_depends_on_the_state_is_bounded_by_its_type(string body, string auditors, string seen) =>
+        Assert.Equal(seen, Seen($"TRANSITION Go ON go(n) @@{{ {body} @@}}", "r1", "r3", auditors));
+
+    [Theory]
+    [InlineData(
+        "IF (view > 0) { PUBLISH [ME, MAP{ PRIMARY: R }[ME], NOONE] Order(n); } PUBLISH [ME, R, NOONE] Order(n);"
+    )]
+    [InlineData("IF (view > 0 && MAP{ PRIMARY: TRUE }[ME] || ME == BACKUP) { PUBLISH [ME, R, NOONE] Order(n); }")]
+    public void What_is_undefined_for_an_issuer_does_not_hide_its_statements(string body) =>
+        Assert.Equal("{1}", Seen($"TRANSITION Go ON go(n) @@{{ {body} @@}}", "r2", "r3"));
 }

@@ -136,6 +136,13 @@ internal sealed partial class Schedule : INodeWitness
             new("test.trace", string.Join('\n', Trace().Split('\n').Take(1 + count)) + "\n")
         );
 
+    /// <summary>The first steps of the trace, with their times.</summary>
+    internal string Describe() =>
+        string.Join(
+            '\n',
+            Trace().Split('\n').Skip(1).Zip(steps, (line, step) => $"{step.Time.TotalSeconds} s {line}").Take(30)
+        );
+
     /// <summary>The statements that a node holds now.</summary>
     internal StatementPool KnowledgeOf(NodeCore core) => new([.. core.HeldStatements.Select(program.Decode)]);
 
@@ -315,7 +322,8 @@ internal sealed partial class Schedule : INodeWitness
         public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing)
         {
             if (run.KeepsKnowledge)
-                run.firings[^1].Citations.AddRange(citing.Select(c => (run.program.Decode(statement), run.program.Decode(c))));
+                run.firings[^1]
+                    .Citations.AddRange(citing.Select(c => (run.program.Decode(statement), run.program.Decode(c))));
             foreach (var verifier in statement.Verifiers.Where(v => v != me))
             {
                 run.inFlight.AddRange(citing.Select(c => (verifier, c, true)));

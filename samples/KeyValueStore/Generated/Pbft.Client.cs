@@ -121,7 +121,8 @@ public sealed class ClientCore : NodeCore, IClient
                         said.IsFor(this.Me)
                             && this.Constants.R.Contains(said.Issuer)
                             && said.Record.M == captured
-                            && (this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.NoOne))
+                            && (this.Constants.R.Contains(said.Issuer)
+                                && said.CanBeFor(Me, this.Constants.C, Auditors.NoOne))
                 ).WithQuorum<(Request, Result)>(
                     whole => (whole.M, whole.Res),
                     captured => _ => this.Constants.F + 1L
@@ -234,7 +235,7 @@ public sealed class ClientCore : NodeCore, IClient
 
     /// <summary>Whether a PUBLISH of Reply can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidReply(Said<Reply> said) =>
-        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.NoOne);
+        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, this.Constants.C, Auditors.NoOne);
 
     /// <inheritdoc/>
     protected override void Initialise()

@@ -1192,11 +1192,11 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     /// <summary>Whether a PUBLISH of Reply can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidReply(Said<Reply> said) =>
-        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.NoOne);
+        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, this.Constants.C, Auditors.NoOne);
 
     /// <summary>Whether a PUBLISH of Forward can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidForward(Said<Forward> said) =>
-        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.NoOne);
+        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, this.Constants.R, Auditors.NoOne);
 
     /// <summary>Whether a PUBLISH of Prepare can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidPrepare(Said<Prepare> said) =>
@@ -1221,7 +1221,8 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     /// <summary>Whether a PUBLISH of ViewChange can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidViewChange(Said<ViewChange> said) =>
-        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.Of(this.Constants.R));
+        this.Constants.R.Contains(said.Issuer)
+            && said.CanBeFor(Me, this.Constants.R, Auditors.Of(this.Constants.R));
 
     /// <summary>Whether a PUBLISH of NewView can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidNewView(Said<NewView> said) =>

@@ -212,7 +212,7 @@ internal sealed class ClientCore : NodeCore, IClient
 
     /// <summary>Whether a PUBLISH of Reply can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidReply(Said<Reply> said) =>
-        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.NoOne);
+        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, this.Constants.C, Auditors.NoOne);
 
     /// <inheritdoc/>
     protected override void Initialise()

@@ -1152,7 +1152,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     /// <summary>Whether a PUBLISH of Reply can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidReply(Said<Reply> said) =>
-        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.NoOne);
+        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, this.Constants.C, Auditors.NoOne);
 
     /// <summary>Whether a PUBLISH of RequestPreVote can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidRequestPreVote(Said<RequestPreVote> said) =>
@@ -1165,7 +1165,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         (this.Constants.R.Contains(said.Issuer)
                 && this.Constants.PreVote
                 && said.CanBeFor(Me, ValueSet.Singleton(said.Issuer), Auditors.NoOne))
-            || (this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.NoOne));
+            || (this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, this.Constants.R, Auditors.NoOne));
 
     /// <summary>Whether a PUBLISH of RequestVote can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidRequestVote(Said<RequestVote> said) =>
@@ -1182,7 +1182,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
                 && said.CanBeFor(Me, ValueSet.Singleton(said.Issuer), Auditors.NoOne))
             || (this.Constants.R.Contains(said.Issuer)
                 && said.CanBeFor(Me, ValueSet.Singleton(said.Issuer), Auditors.NoOne))
-            || (this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.NoOne));
+            || (this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, this.Constants.R, Auditors.NoOne));
 
     /// <summary>Whether a PUBLISH of Heartbeat can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidHeartbeat(Said<Heartbeat> said) =>
@@ -1191,19 +1191,19 @@ internal sealed class ReplicaCore : NodeCore, IReplica
 
     /// <summary>Whether a PUBLISH of Alive can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidAlive(Said<Alive> said) =>
-        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.NoOne);
+        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, this.Constants.R, Auditors.NoOne);
 
     /// <summary>Whether a PUBLISH of Append can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidAppend(Said<Append> said) =>
-        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.NoOne);
+        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, this.Constants.R, Auditors.NoOne);
 
     /// <summary>Whether a PUBLISH of Install can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidInstall(Said<Install> said) =>
-        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.NoOne);
+        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, this.Constants.R, Auditors.NoOne);
 
     /// <summary>Whether a PUBLISH of Appended can have said this to the node: nothing else is taken in.</summary>
     private bool CanBeSaidAppended(Said<Appended> said) =>
-        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, null, Auditors.NoOne);
+        this.Constants.R.Contains(said.Issuer) && said.CanBeFor(Me, this.Constants.R, Auditors.NoOne);
 
     /// <inheritdoc/>
     protected override void Initialise()

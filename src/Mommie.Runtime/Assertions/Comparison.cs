@@ -102,7 +102,7 @@ internal static class Comparison
 
         foreach (var publication in body.Publications)
         {
-            foreach (var cited in publication.What.Citing.Where(c => !IsKnown(body.Knowledge, c)))
+            foreach (var cited in publication.What.Citing.Where(c => !IsKnown(body, c)))
             {
                 differences.Add(
                     new(
@@ -117,10 +117,11 @@ internal static class Comparison
         }
     }
 
-    // As it stands, or as one that can be weakened and narrowed to it.
-    private static bool IsKnown(IKnowledge knowledge, Statement statement) =>
-        knowledge
-            .Statements(statement.Record.GetType())
+    // As it stands, or as one that can be weakened and narrowed to it. A body may also cite what it has just published.
+    private static bool IsKnown(NodeRecorder body, Statement statement) =>
+        body
+            .Knowledge.Statements(statement.Record.GetType())
+            .Concat(body.Published)
             .Any(k =>
                 k.Issuer == statement.Issuer
                 && k.Record.Equals(statement.Record)

@@ -35,7 +35,6 @@ public abstract class NodeRecorder : INode
         Me = me;
         HasKnowledge = knowledge is not null;
         recorded = new(knowledge ?? NoKnowledge.Instance);
-        Knowledge = new OwnView(this);
         Choices = Choices.First;
         Calls = new();
     }
@@ -48,7 +47,6 @@ public abstract class NodeRecorder : INode
         Me = body.Me;
         HasKnowledge = body.HasKnowledge;
         recorded = body.recorded;
-        Knowledge = new OwnView(this);
         Choices = choices;
         Calls = new(body.Calls);
         this.body = body;
@@ -57,8 +55,8 @@ public abstract class NodeRecorder : INode
     /// <inheritdoc/>
     public Principal Me { get; }
 
-    /// <summary>The node's view of the pool: asked once, then answered from the record; with what it published to itself.</summary>
-    public IKnowledge Knowledge { get; }
+    /// <summary>The node's view of the pool as of the start of the firing: asked once, then answered from the record.</summary>
+    public IKnowledge Knowledge => recorded;
 
     /// <summary>How what the body spec leaves open is taken.</summary>
     public Choices Choices { get; }
@@ -230,20 +228,6 @@ public abstract class NodeRecorder : INode
                     citation.Line
                 )
             );
-        }
-    }
-
-    // What the node holds: the recorded answers, and what it published to itself, which it holds at once.
-    private sealed class OwnView(NodeRecorder node) : IKnowledge
-    {
-        public IEnumerable<Statement> Statements(Type recordType)
-        {
-            var own = node
-                .published.Where(p => recordType.IsInstanceOfType(p.What.Record))
-                .Select(p => p.AsStatement(node.Me))
-                .Where(s => s.Verifiers.Contains(node.Me) || s.Auditors.Contains(node.Me))
-                .ToList();
-            return [.. node.recorded.Statements(recordType), .. own];
         }
     }
 }

@@ -64,6 +64,22 @@ public sealed record Quorum<TRecord, TPart>(TPart Part, ValueMap<Principal, TRec
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class Patterns
 {
+    /// <summary>Evaluates a condition that may be undefined.</summary>
+    /// <param name="condition">The condition.</param>
+    /// <returns>False if it is false or undefined.</returns>
+    public static bool IsDefinedAndTrue(Func<bool> condition)
+    {
+        ArgumentNullException.ThrowIfNull(condition);
+        try
+        {
+            return condition();
+        }
+        catch (Exception error) when (NodeCore.HasNoValue(error))
+        {
+            return false;
+        }
+    }
+
     /// <summary>The statements that satisfy a pattern with one issuer.</summary>
     /// <typeparam name="TRecord">The record type.</typeparam>
     /// <param name="knowledge">What the node knows.</param>

@@ -27,7 +27,9 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
         }
 
         return run is { IsRestless: false, Stopped: null } && run.Observed.Count <= MaxFirings
-            ? run.Cores.Select(core => DisabledBindings(run, core, applications[core.Me])).FirstOrDefault(d => d != null)
+            ? run
+                .Cores.Select(core => DisabledBindings(run, core, applications[core.Me]))
+                .FirstOrDefault(d => d != null)
             : null;
     }
 
@@ -37,7 +39,10 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
         if (changed >= 0)
             yield return (
                 "an assignment",
-                firing with { After = [.. firing.After.Select((v, i) => i == changed ? firing.Before[i] : v)] }
+                firing with
+                {
+                    After = [.. firing.After.Select((v, i) => i == changed ? firing.Before[i] : v)],
+                }
             );
         if (firing.Published.Count > 0)
             yield return ("a statement", firing with { Published = [.. firing.Published.Distinct().Skip(1)] });
@@ -45,10 +50,20 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
             yield return ("an output", firing with { Outputs = [.. firing.Outputs.Skip(1)] });
     }
 
-    // Whether a match depends on nothing but the bindings and the state, for a statement that the node verifies.
-    private static bool IsDecidedByBindings(Tree.Transition t) =>
-        t is { On: null, Delay: null, Picks.IsEmpty: true, When: [{ Binder: not null, Auditor.IsNoAuditor: true } p] }
-        && (p.Issuer.IsOneOf || (p.Issuer.IsAnyIssuer && !Walk.patternExprs(p).SelectMany(Walk.all).Any(e => e.Node.IsIssuer)));
+    // Whether the bindings and the state alone decide if the transition matches this statement.
+    private bool IsDecidedByBindings(Tree.Transition t, Statement held)
+    {
+        if (t is not { On: null, Delay: null, Picks.IsEmpty: true, When: [{ Auditor.IsNoAuditor: true } p] })
+            return false;
+        var isQuorumOfOne =
+            p.Issuer is Tree.IssuerSlot.AtLeast { Item1: null }
+            && Walk.issuerExprs(p.Issuer)
+                is [{ Node: Tree.ExprNode.RoleSet role }, { Node: Tree.ExprNode.IntLiteral { Item: 1 } }]
+            && model.Setting.Members[model.Tree.Roles.Single(r => r.Name == role.role).Set].Contains(held.Issuer);
+        var readsIssuer = Walk.patternExprs(p).SelectMany(Walk.all).Any(e => e.Node.IsIssuer);
+        return p.Binder?.Value.Type.IsTRecord == true
+            && (p.Issuer.IsOneOf || ((p.Issuer.IsAnyIssuer || isQuorumOfOne) && !readsIssuer));
+    }
 
     private static string Pascal(string name) => char.ToUpperInvariant(name[0]) + name[1..];
 
@@ -60,7 +75,10 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
 
         // The node's own EXTERN calls are not recorded, so the body spec repeats them on a second application.
         application?.Calls.Clear();
-        if (RunSpec(body, Recorder(role, firing.Node, firing.Before, observed.Knowledge, application), bindings) is { } error)
+        if (
+            RunSpec(body, Recorder(role, firing.Node, firing.Before, observed.Knowledge, application), bindings) is
+            { } error
+        )
             return $"assertions reject {firing.Transition}: {error}";
 
         var calls = application?.Calls.ToList() ?? [];
@@ -69,7 +87,8 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
             var seen = Recorder(role, firing.Node, firing.Before, observed.Knowledge, application);
             Report(role, seen, effects, observed.Citations, calls);
             BodyAssertionException? found = null;
-            body.GetMethod("Check")!.Invoke(null, Unwrapped, null, [Assertions.Report(e => found = e), seen, .. bindings], null);
+            body.GetMethod("Check")!
+                .Invoke(null, Unwrapped, null, [Assertions.Report(e => found = e), seen, .. bindings], null);
             return found;
         }
 
@@ -90,15 +109,17 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
     private string? DisabledBindings(Schedule run, NodeCore core, Application? application)
     {
         var node = model.Tree.Nodes.Single(n => n.Role == core.Role);
-        var retired = Walk.nodeStatements(node).Select(s => (s.Node as Tree.StatementNode.Retire)?.Item.Record).ToList();
+        var retired = NodeOracle.Retired(node).ToList();
         var own = run.Observed.Select(o => o.Firing).Where(f => f.Node == core.Me).ToList();
         var knowledge = run.KnowledgeOf(core);
-        foreach (var t in node.Transitions.Where(t => IsDecidedByBindings(t) && !retired.Contains(t.When.Head.Record)))
+        foreach (var t in node.Transitions.Where(t => !t.When.IsEmpty && !retired.Contains(t.When.Head.Record)))
         foreach (var held in knowledge.Statements(program.TypeNamed(t.When.Head.Record)))
         {
             object[] bindings = t.When.Head.Issuer.IsOneOf ? [held.Issuer, held.Record] : [held.Record];
-            var hasFired = own.Any(f => f.Transition == t.Name && f.Bindings.Select(b => b.Value).SequenceEqual(bindings));
-            if (hasFired || !held.Verifiers.Contains(core.Me))
+            var hasFired = own.Any(f =>
+                f.Transition == t.Name && f.Bindings.Select(b => b.Value).SequenceEqual(bindings)
+            );
+            if (hasFired || !held.Verifiers.Contains(core.Me) || !IsDecidedByBindings(t, held))
                 continue;
             count("bindings that assertions reject");
             var recorder = Recorder(core.Role, core.Me, own[^1].After, knowledge, application);

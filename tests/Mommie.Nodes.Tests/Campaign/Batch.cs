@@ -54,7 +54,9 @@ internal static class Batch
         {
             var source = new SourceText("test.mommie", model.Text);
             var (nodes, assertions) = (NodeGenerator.GenerateWhole(source), AssertionEmitter.Emit(source, null));
-            var error = nodes.Diagnostics.Concat(assertions.Diagnostics).FirstOrDefault(d => d.Severity == Severity.Error);
+            var error = nodes
+                .Diagnostics.Concat(assertions.Diagnostics)
+                .FirstOrDefault(d => d.Severity == Severity.Error);
             return error is null ? (Merge(nodes.Files, assertions.Files), new()) : (null, new(Refusal: error.Code));
         }
         catch (Exception error) when (error is not OutOfMemoryException)

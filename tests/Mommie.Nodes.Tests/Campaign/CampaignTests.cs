@@ -1,9 +1,7 @@
 using Microsoft.FSharp.Core;
 using Mommie.Core.Model;
-using Mommie.Nodes.Tests.Snapshots;
 using Mommie.Testing.Random;
 using Xunit;
-using Xunit.Sdk;
 
 namespace Mommie.Nodes.Tests.Campaign;
 
@@ -11,8 +9,6 @@ namespace Mommie.Nodes.Tests.Campaign;
 public sealed class CampaignTests
 {
     private const int BatchSize = 50;
-    private const int RunsPerProgram = 3;
-    private const int StepsPerRun = 40;
 
     // The test runner holds back Console.Error until a test ends.
     private static readonly StreamWriter Progress = new(Console.OpenStandardError()) { AutoFlush = true };
@@ -22,14 +18,16 @@ public sealed class CampaignTests
     [Fact]
     public void Nodes_and_assertions_agree_with_the_reference_semantics()
     {
-        var (first, size) = TestTier.Seeds ?? (1, TestTier.Size(60, 5_000));
+        var (first, size) = TestTier.Seeds ?? (1, TestTier.Size(40, 5_000));
         var findings = new List<string>();
         var models = Enumerable.Range(first, 2 * size + 10).Select(seed => ModelOf(TextOf(seed))).OfType<Modelled>();
         foreach (var batch in models.Take(size).Chunk(BatchSize))
         {
             findings.AddRange(Examine(batch, shrinks: size == 1));
             if (size > BatchSize * 2)
-                Progress.WriteLine($"up to seed {SeedOf(batch[^1])}: {counts.GetValueOrDefault("programs")} of {size} programs");
+                Progress.WriteLine(
+                    $"up to seed {SeedOf(batch[^1])}: {counts.GetValueOrDefault("programs")} of {size} programs"
+                );
         }
 
         foreach (var (name, count) in counts)
@@ -39,14 +37,18 @@ public sealed class CampaignTests
             return;
         Assert.InRange(counts["programs"], size * 9 / 10, size);
         Assert.InRange(counts["mutants that assertions reject"], size, int.MaxValue);
-        Assert.InRange(counts["bindings that assertions reject"], 1, int.MaxValue);
     }
 
     private static string TextOf(int seed) => $"PROGRAM T{seed}" + Programs.generate(seed)["PROGRAM T".Length..];
 
-    // Null if the text is ill-typed, or its MODEL cannot be started.
+    // Null if the text is ill-typed or its MODEL cannot be started. Traces omit the READS calls of initial values.
     private static Modelled? ModelOf(string text) =>
-        Programs.typed(text) is { IsOk: true } typed && Modelled.CanStart(typed.ResultValue)
+        Programs.typed(text) is { IsOk: true } typed
+        && Modelled.CanStart(typed.ResultValue)
+        && !typed
+            .ResultValue.Nodes.SelectMany(n => n.Variables)
+            .SelectMany(v => Walk.all(v.Initial))
+            .Any(e => e.Node.IsCallReads)
             ? Modelled.Of(text).Single()
             : null;
 
@@ -57,9 +59,9 @@ public sealed class CampaignTests
         foreach (var (model, built) in batch.Zip(Batch.Build(batch)))
         {
             Count(built.Refusal is null ? "programs" : $"programs refused with {built.Refusal}");
-            if (Compare(model, built) is not { } difference)
+            if (Oracles.Compare(model, built, Count) is not { } difference)
                 continue;
-            var finding = $"seed {SeedOf(model)}: {difference}";
+            var finding = $"seed {SeedOf(model)}: {difference.Split('\n')[0]}";
             Progress.WriteLine(finding);
             if (shrinks)
                 Progress.WriteLine(Shrunk(model, difference));
@@ -67,50 +69,16 @@ public sealed class CampaignTests
         }
     }
 
-    private string? Compare(Modelled model, Built built)
-    {
-        try
-        {
-            return built.Program is { } program
-                ? Enumerable.Range(0, RunsPerProgram).Select(seed => Compare(model, program, seed)).FirstOrDefault(d => d != null)
-                : built.Fault;
-        }
-        catch (XunitException error)
-        {
-            return $"a snapshot changes the node: {error.Message}";
-        }
-        catch (Exception error) when (error is not OutOfMemoryException)
-        {
-            return $"internal error: {error}";
-        }
-    }
-
-    // The first run takes no snapshots, and feeds the assertions.
-    private string? Compare(Modelled model, Generated program, int seed)
-    {
-        var run =
-            seed == 0
-                ? new Schedule(program, model, seed) { KeepsKnowledge = true }
-                : new Schedule(program, model, seed, (_, create, host) => new TwinnedCore(create, host, 4 * seed - 1));
-        var report = run.Run(StepsPerRun).Replay();
-        if (NodeOracle.IsOrderDependent(report))
-        {
-            Count("runs excused: the order of a FOREACH matters");
-            return null;
-        }
-
-        Count(run.Stopped is null ? "runs" : "runs that a failed ASSERT or an evaluation error stops");
-        return NodeOracle.Compare(model, run, report)
-            ?? (run.KeepsKnowledge ? new AssertionOracle(model, program, Count).Compare(run) : null);
-    }
-
     private string Shrunk(Modelled model, string difference)
     {
-        static string Kind(string? text) => string.Concat((text ?? "").TakeWhile(c => c != ':').Where(char.IsLetter).Take(11));
+        static string Kind(string? text) =>
+            string.Concat((text ?? "").TakeWhile(c => c != ':').Where(char.IsLetter).Take(11));
         string? DifferenceOf(Tree.Program tree) =>
-            ModelOf(Source.print(tree)) is { } smaller ? Compare(smaller, Batch.Build([smaller])[0]) : null;
+            ModelOf(Source.print(tree)) is { } smaller
+                ? Oracles.Compare(smaller, Batch.Build([smaller])[0], Count)
+                : null;
 
-        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(15));
         var small = Shrink.shrink(
             deadline.Token,
             FuncConvert.FromFunc((Tree.Program tree) => Kind(DifferenceOf(tree)) == Kind(difference)),

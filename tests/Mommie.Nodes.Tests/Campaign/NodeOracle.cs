@@ -1,4 +1,6 @@
 using Mommie.Api;
+using Mommie.Core.Model;
+using Mommie.Core.Semantics;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Nodes.Tests.Campaign;
@@ -14,17 +16,69 @@ internal static class NodeOracle
         !report.Accepted && report.Diagnostics[^1].Message.Contains("the order of FOREACH matters");
 
     /// <summary>The first disagreement, or null.</summary>
-    internal static string? Compare(Modelled model, Schedule run, ReplayReport report)
+    internal static string? Compare(Modelled model, Schedule run, ReplayReport report, Action<string> count)
     {
         if (run.StopCause is { } cause && !NodeCore.HasNoValue(cause))
             return $"internal error: {cause}";
         if (!report.Accepted)
-            return $"not a run of the program: {report.Diagnostics[^1].Message}";
+        {
+            var refusal = report.Diagnostics[^1].Message;
+            if (!CountsRetired(model.Tree, refusal))
+                return $"not a run of the program: {refusal}";
+            count("runs excused: a quorum counts the retired statements that its node keeps");
+            return null;
+        }
+
         if (run.IsRestless && report.Enabled.Count == 0)
             return "does not come to rest";
         if (run is { IsRestless: false, Stopped: null } && run.LeftOut(report) is { } left)
-            return $"rests before {left}";
-        return EarlyTimer(model, run);
+        {
+            if (Excuse(model.Tree, left) is not { } excuse)
+                return $"rests before {left}";
+            count($"runs excused: {excuse}");
+        }
+
+        // The replay lists a transition as enabled only if it can make up the application's answers.
+        return model.Tree.Externs.Any(e => e.Result?.Value.IsTString == true) ? null : EarlyTimer(model, run);
+    }
+
+    /// <summary>The record types that a node retires.</summary>
+    internal static IEnumerable<string> Retired(Tree.Node node) =>
+        Walk.nodeStatements(node).Select(s => s.Node).OfType<Tree.StatementNode.Retire>().Select(r => r.Item.Record);
+
+    // A node keeps the retired statements of a type that it tests for absence.
+    private static bool IsKept(Tree.Node node, string record)
+    {
+        var (ofInit, ofTransitions) = Polarity.ofNode(node);
+        return ofInit
+            .Concat(ofTransitions.SelectMany(looks => looks.Item2))
+            .Any(look => look.Pattern.Record == record && !look.Sense.IsPositive);
+    }
+
+    private static bool CountsRetired(Tree.Program program, string refusal) =>
+        program.Nodes.Any(node =>
+            node.Transitions.Where(t => refusal.Contains($": {t.Name} is not enabled"))
+                .SelectMany(t => t.When)
+                .Where(p => p.Issuer.IsAtLeast || p.Issuer.IsExactlyMany)
+                .Any(p => Retired(node).Contains(p.Record) && IsKept(node, p.Record))
+        );
+
+    // The documented reasons why a node holds less than the replay assumes. `instance` is as in `r1: Execute(n = 1)`.
+    private static string? Excuse(Tree.Program program, string instance)
+    {
+        var (node, transition) = program
+            .Nodes.SelectMany(n => n.Transitions.Select(t => (n, t)))
+            .Single(pair => instance.Contains($": {pair.t.Name}("));
+        var retired = Retired(node).ToList();
+        if (Reads.known(Reads.atNode(node, Walk.triggerExprs(transition))).Intersect(retired).Any())
+            return "a KNOWN may find a retired statement";
+        return RetireCheck
+            .recitable(program.Nodes)
+            .Intersect(retired)
+            .Intersect(transition.When.Select(p => p.Record))
+            .Any()
+            ? "a trigger may use a retired statement that was cited"
+            : null;
     }
 
     // Every DURATION is a second. A transition must be enabled in each state of the second before it fires.

@@ -21,7 +21,8 @@ public sealed class RestartTests
         foreach (var (i, (model, program)) in Generated.OfSpecs.Index())
         {
             var nodes = new List<LoggedNode>();
-            new Schedule(program, model, seed: i, Around).Run(steps: 100);
+            var schedule = new Schedule(program, model, seed: i, Around);
+            schedule.Run(steps: 100);
             foreach (var node in nodes)
             {
                 node.Finish();
@@ -29,7 +30,7 @@ public sealed class RestartTests
                 foreach (var (disk, state, left) in node.Flushes.Where((_, n) => everyPoint || (n + i) % 8 == 0))
                 {
                     starts++;
-                    Check(program, model, node, disk, state, left);
+                    Check(program, schedule.Notes, node, disk, state, left);
                 }
             }
 
@@ -46,11 +47,11 @@ public sealed class RestartTests
         );
     }
 
-    private static void Check(Generated program, Modelled model, LoggedNode node, byte[] disk, string state, int left)
+    private static void Check(Generated program, CallNotes notes, LoggedNode node, byte[] disk, string state, int left)
     {
         var again = new LoggedNode(
             node.Me,
-            host => program.Create(node.Me, model.Reads, host),
+            host => program.Program.Create(program.Setting, node.Me, program.NewStandIn(notes), host),
             null,
             (disk, node.Known)
         );

@@ -178,7 +178,7 @@ let internal transitionDeclaration (cx: Context) (n: Node) (t: Transition) =
     let env = specification cx n
 
     let spec =
-        Statements.requirements env t
+        Requirements.ofTransition env t
         @ List.collect (Statements.statement env (ghosts n)) t.Body
 
     let what =

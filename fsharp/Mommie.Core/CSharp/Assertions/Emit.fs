@@ -26,6 +26,7 @@ let badNamespace (text: string) =
 /// The files by name, ready to write; line ends are `\n`. Errors: MOM5101, something in a body has no C#; MOM5102, the
 /// namespace is none.
 let asserts (options: Options) (p: Program) : Result<(string * string) list, Diagnostic list> =
+    let p = Mommie.Core.Semantics.IssuerSets.inProgram p
     let cx = Context(p, options.SourceFile, options.Namespace, false)
 
     if not (Names.isNamespace options.Namespace) then

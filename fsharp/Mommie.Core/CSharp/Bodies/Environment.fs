@@ -104,6 +104,12 @@ let rec internal convert (env: Env) (from: Type) (wanted: Type) (e: CsExpr) : Cs
         | TSeq TBottom, _
         | TMap(TBottom, _), _
         | TMap(_, TBottom), _ -> Member(TypeWord(cx.Type wanted), "Empty")
+        // There is no such value: it is evaluated only for its error.
+        | TBottom, _ ->
+            call
+                (Word(cx.Runtime "Let"))
+                "In"
+                [ e; Lambda([ "_" ], Word $"default({Printer.printType (cx.Type wanted)})!") ]
         | TOption TBottom, _ -> Member(TypeWord(cx.Type wanted), "Nil")
         | TSet a, TSet b ->
             Invoke(Member(call e "Select" [ Lambda([ item ], convert env a b (Word item)) ], "ToValueSet"), [], [])

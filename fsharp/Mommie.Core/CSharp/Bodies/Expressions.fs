@@ -47,6 +47,13 @@ let private elementOf t =
     | TMap(k, _) -> k
     | t -> t
 
+/// The type of a generator's source, in which an empty literal has the binder's type.
+let internal sourceType (g: Generator) : Type =
+    match g.Source.Type with
+    | TSet item -> TSet(join g.Binder.Type item)
+    | TSeq item -> TSeq(join g.Binder.Type item)
+    | other -> other
+
 /// The name under which an environment has `map[key]`, inside a quantifier that enumerates the map's entries.
 let private entryName (map: string) (key: string) : string = map + "[" + key + "]"
 
@@ -245,12 +252,7 @@ let rec translate (env: Env) (wanted: Type) (e: Expr) : CsExpr =
     | Known p -> known env p
     | Published p ->
         match env.Judge with
-        | Some judge ->
-            known
-                { env with
-                    Knowledge = Member(judge, "Published")
-                }
-                p
+        | Some judge -> matchesIn (Member(judge, "Published")) env p
         | None -> cx.Unsupported(p.Span, "PUBLISHED")
 
 /// A collection that is only looked into. A variable lends its value, and so can go on updating it in place.
@@ -268,7 +270,7 @@ and private borrowed (env: Env) (wanted: Type) (e: Expr) : CsExpr =
 and private enumerated (env: Env) (g: Generator) : CsExpr =
     match g.Source.Node with
     | BuiltinCall(Builtin.Domain, [ { Type = TSeq _ } as s ]) when env.Runs -> Member(translate env s.Type s, "Indices")
-    | _ -> borrowed env g.Source.Type g.Source
+    | _ -> borrowed env (sourceType g) g.Source
 
 /// FORALL or EXISTS. A running node enumerates a map's entries rather than looking up each of its keys.
 and private quantified (env: Env) (q: Quantifier) (generators: Generator list) (body: Expr) : CsExpr =
@@ -457,19 +459,13 @@ and qualifiers (env: Env) (qs: Qualifier list) : CsClause list * Env =
         | Generate g -> clauses @ [ From(cx.Local g.Binder.Name, enumerated env g) ], env
         | Condition c -> clauses @ [ CsClause.Where(translate env TBool c) ], env
         | FromKnown p ->
-            let found, inner = knownClauses env p
+            let found, inner = knownClauses env.Knowledge env p
             clauses @ found, inner
         | FromPublished p ->
             match env.Judge with
             | Some judge ->
-                let found, inner =
-                    knownClauses
-                        { env with
-                            Knowledge = Member(judge, "Published")
-                        }
-                        p
-
-                clauses @ found, { inner with Knowledge = env.Knowledge }
+                let found, inner = knownClauses (Member(judge, "Published")) env p
+                clauses @ found, inner
             | None ->
                 cx.Unsupported(p.Span, "PUBLISHED") |> ignore
                 clauses, env)

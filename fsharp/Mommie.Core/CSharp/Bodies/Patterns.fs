@@ -25,6 +25,10 @@ let asPrincipals env (e: Expr) =
             [ translate env e.Type e ]
         )
 
+/// Reports a pattern that needs its own issuer set to test a single statement.
+let internal refuseOwnSet (cx: Context) (p: Pattern) : unit =
+    cx.Errors.Add(IssuerSets.neededEarly "MOM2309" p)
+
 /// What a pattern asks of one base statement `said`: each condition with the expressions of the program that it evaluates.
 let internal conditions (env: Env) (said: CsExpr) (p: Pattern) : (Expr list * CsExpr) list =
     let cx = env.Context
@@ -46,11 +50,12 @@ let internal conditions (env: Env) (said: CsExpr) (p: Pattern) : (Expr list * Cs
         | ExactlyMany _
         | AllOf _ -> names
 
-    let env =
-        { names env with
-            Issuer = Some issuer
-            Depth = env.Depth + 1
-        }
+    if IssuerSets.isUsedIn p then
+        refuseOwnSet cx p
+
+    // In slots and fields, ISSUER is that of the enclosing pattern.
+    let env = { names env with Depth = env.Depth + 1 }
+    let inWhere = { env with Issuer = Some issuer }
 
     let sub (e: Expr) = translate env e.Type e
 
@@ -106,7 +111,7 @@ let internal conditions (env: Env) (said: CsExpr) (p: Pattern) : (Expr list * Cs
     @ issuer
     @ whole
     @ fields
-    @ (p.Where |> List.map (fun e -> [ e ], translate env TBool e))
+    @ (p.Where |> List.map (fun e -> [ e ], translate inWhere TBool e))
 
 /// The lambda on one base statement.
 let internal saidLambda env (p: Pattern) =
@@ -146,7 +151,7 @@ let internal countOf env (p: Pattern) (count: Expr) =
     match p.Binder with
     | Some b ->
         let part = env.Context.Fresh("part", env.Depth)
-        let env = bind b.Name (Value(Word part)) env
+        let env = bind b.Name (Value(Word part)) { env with Depth = env.Depth + 1 }
         Lambda([ part ], translate env TInt count)
     | None -> Lambda([ "_" ], translate env TInt count)
 
@@ -211,33 +216,31 @@ let internal asked (env: Env) (p: Pattern) : (CsType * CsExpr list) option =
             within i (cx.Type f.Type) (Member(Word whole, cx.FieldName(p.Record, f.Name))) (translate env f.Type e)
         | [] -> None
 
-/// Where a node that runs looks for the pattern: among what says the value that the pattern asks for.
-let private narrowed (env: Env) (p: Pattern) : Env =
+/// The statements among which a running node looks for the pattern: those with the value that it asks for.
+let private narrowed (env: Env) (statements: CsExpr) (p: Pattern) : CsExpr =
     match (if env.Runs && env.Judge.IsNone then asked env p else None) with
-    | None -> env
+    | None -> statements
     | Some(fieldType, value) ->
-        { env with
-            Knowledge = Invoke(Member(env.Knowledge, "With"), [ env.Context.Type(TRecord p.Record); fieldType ], value)
-        }
+        Invoke(Member(statements, "With"), [ env.Context.Type(TRecord p.Record); fieldType ], value)
 
-/// Whether the node knows a match of the pattern.
-let known (env: Env) (p: Pattern) : CsExpr =
-    let env = narrowed env p
+/// Whether the pattern has a match among the statements. A KNOWN inside it still reads all that the node holds.
+let matchesIn (statements: CsExpr) (env: Env) (p: Pattern) : CsExpr =
+    let source = narrowed env statements p
     let cx = env.Context
     let record = cx.Type(TRecord p.Record)
 
     let quorum count =
         let part, take = partOf env p
 
-        Invoke(Member(env.Knowledge, "KnownQuorum"), [ record; part ], [ saidLambda env p; take; count ])
+        Invoke(Member(source, "KnownQuorum"), [ record; part ], [ saidLambda env p; take; count ])
 
     match p.Issuer with
     | AnyIssuer
     | ThePrincipal _
-    | OneOf _ when env.Runs -> Invoke(Member(env.Knowledge, "IsKnown"), [ record ], [ saidLambda env p ])
+    | OneOf _ when env.Runs -> Invoke(Member(source, "IsKnown"), [ record ], [ saidLambda env p ])
     | AnyIssuer
     | ThePrincipal _
-    | OneOf _ -> call (Invoke(Member(env.Knowledge, "Known"), [ record ], [ saidLambda env p ])) "Any" []
+    | OneOf _ -> call (Invoke(Member(source, "Known"), [ record ], [ saidLambda env p ])) "Any" []
     | AtLeast(_, _, count)
     | ExactlyMany(_, _, count) -> quorum (countOf env p count)
     | AllOf set ->
@@ -245,12 +248,15 @@ let known (env: Env) (p: Pattern) : CsExpr =
 
         Infix("||", Infix("==", Member(members, "Count"), Word "0"), quorum (Lambda([ "_" ], Member(members, "Size"))))
 
-/// The clauses that go through the matches of a pattern and bind its names.
-let knownClauses env (p: Pattern) : CsClause list * Env =
+/// Whether the node knows a match of the pattern.
+let known (env: Env) (p: Pattern) : CsExpr = matchesIn env.Knowledge env p
+
+/// The clauses that go through the pattern's matches among the statements, and bind its names.
+let knownClauses (statements: CsExpr) (env: Env) (p: Pattern) : CsClause list * Env =
     let cx = env.Context
     let record = cx.Type(TRecord p.Record)
     let inner = { env with Depth = env.Depth + 1 }
-    let env = narrowed env p
+    let source = narrowed env statements p
 
     let maps =
         List.zip (cx.Record(p.Record).Fields) p.Fields
@@ -279,7 +285,7 @@ let knownClauses env (p: Pattern) : CsClause list * Env =
             |> Option.map (fun b -> LetBe(cx.Local b.Name, Member(Word said, "Record")))
             |> Option.toList
 
-        From(said, Invoke(Member(env.Knowledge, "Known"), [ record ], [ saidLambda env p ]))
+        From(said, Invoke(Member(source, "Known"), [ record ], [ saidLambda env p ]))
         :: issuer
         @ binder
 
@@ -296,7 +302,7 @@ let knownClauses env (p: Pattern) : CsClause list * Env =
                 From(
                     name,
                     Invoke(
-                        Member(env.Knowledge, "QuorumParts"),
+                        Member(source, "QuorumParts"),
                         [ record; part ],
                         [ saidLambda env p; take; countOf env p count ]
                     )
@@ -309,7 +315,7 @@ let knownClauses env (p: Pattern) : CsClause list * Env =
             From(
                 quorum,
                 Invoke(
-                    Member(env.Knowledge, "Quorums"),
+                    Member(source, "Quorums"),
                     [ record; part ],
                     [
                         saidLambda env p

@@ -41,19 +41,13 @@ let rec private citations (env: Env) (c: Citation) : CsItem =
     | CitePattern p ->
         let given = env.Context.Fresh("known", env.Depth)
 
-        let found =
-            known
-                { env with
-                    Knowledge = Word given
-                    Depth = env.Depth + 1
-                }
-                p
+        let found = matchesIn (Word given) { env with Depth = env.Depth + 1 } p
 
         One(New(Named(env.Context.Runtime "Citation", []), [ Word(string p.Span.StartLine); Lambda([ given ], found) ]))
     | CiteForall(generators, inner) ->
         let clauses =
             generators
-            |> List.map (fun g -> From(env.Context.Local g.Binder.Name, translate env g.Source.Type g.Source))
+            |> List.map (fun g -> From(env.Context.Local g.Binder.Name, translate env (sourceType g) g.Source))
 
         match citations env inner with
         | One e -> Spread(Query(clauses, e))
@@ -73,7 +67,7 @@ let rec private sent (env: Env) (c: Citation) : CsItem =
     | CiteForall(generators, inner) ->
         let clauses =
             generators
-            |> List.map (fun g -> From(env.Context.Local g.Binder.Name, translate env g.Source.Type g.Source))
+            |> List.map (fun g -> From(env.Context.Local g.Binder.Name, translate env (sourceType g) g.Source))
 
         let cited = env.Context.Fresh("cited", env.Depth)
 
@@ -253,95 +247,3 @@ let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement 
                 + " has nothing to compare"
             )
         ]
-
-/// A condition that must hold before a body runs.
-let private require (env: Env) (span: Span) (text: string) (condition: CsExpr) =
-    [
-        at env span
-        Do(call env.Scope "Require" [ Lambda([], condition); Word(Names.quote text) ])
-    ]
-
-/// What a pattern of the trigger says about the values bound.
-let private requirePattern (env: Env) (p: Pattern) : CsStatement list =
-    let cx = env.Context
-    let sub (e: Expr) = translate env e.Type e
-    let local (b: Binder) = Word(cx.Local b.Name)
-
-    let issuers =
-        match p.Issuer with
-        | OneOf(b, set) -> [ call (sub set) "Contains" [ local b ] ]
-        | AtLeast(Some b, set, n) ->
-            [
-                call (local b) "IsSubsetOf" [ sub set ]
-                Infix(">=", Member(local b, "Size"), sub n)
-            ]
-        | ExactlyMany(b, set, n) ->
-            [
-                call (local b) "IsSubsetOf" [ sub set ]
-                Infix("==", Member(local b, "Size"), sub n)
-            ]
-        | AnyIssuer
-        | ThePrincipal _
-        | AtLeast(None, _, _)
-        | AllOf _ -> []
-
-    let record =
-        match p.Binder with
-        | None -> []
-        | Some b ->
-            let fields =
-                List.zip (cx.Record(p.Record).Fields) p.Fields
-                |> List.choose (fun (f, c) ->
-                    match c with
-                    | Equals e ->
-                        Some(Infix("==", Member(local b, cx.FieldName(p.Record, f.Name)), translate env f.Type e))
-                    | Univalent
-                    | Multivalent
-                    | MultivalentBind _
-                    | MultivalentSame _ -> None)
-
-            let whole =
-                match b.Type with
-                | TRecord _ -> p.Is |> List.map (fun e -> Infix("==", local b, translate env b.Type e))
-                | _ -> []
-
-            // WHERE speaks of one issuer's statement: here only where there is one issuer, and it has a name.
-            let issuer =
-                match p.Issuer with
-                | OneOf(c, _) -> Some(local c)
-                | ThePrincipal e -> Some(sub e)
-                | AnyIssuer
-                | AtLeast _
-                | ExactlyMany _
-                | AllOf _ -> None
-
-            let where =
-                match issuer with
-                | Some _ -> p.Where |> List.map (translate { env with Issuer = issuer } TBool)
-                | None -> []
-
-            fields @ whole @ where
-
-    match issuers @ record with
-    | [] -> []
-    | conditions ->
-        require env p.Span (Show.pattern cx.Program p) (conditions |> List.reduce (fun a b -> Infix("&&", a, b)))
-
-/// The conditions of a trigger that can be told from the state and the bindings.
-let requirements (env: Env) (t: Transition) : CsStatement list =
-    let cx = env.Context
-
-    List.collect (requirePattern env) t.When
-    @ (t.Picks
-       |> List.collect (fun g ->
-           require
-               env
-               g.Binder.Span
-               ("FOR " + g.Binder.Name + " IN " + Show.expr cx.Program g.Source)
-               (call (translate env g.Source.Type g.Source) "Contains" [ Word(cx.Local g.Binder.Name) ])))
-    @ (t.Where
-       |> Option.map (fun e -> require env e.Span ("WHERE " + Show.expr cx.Program e) (translate env TBool e))
-       |> Option.defaultValue [])
-    @ (t.Unless
-       |> Option.map (fun p -> require env p.Span ("UNLESS " + Show.pattern cx.Program p) (Prefix("!", known env p)))
-       |> Option.defaultValue [])

@@ -48,7 +48,14 @@ let private asked (n: Node) =
             | Retire p -> [ p.Record ]
             | _ -> [])
 
-    (looks |> List.map _.Pattern.Record) @ cited |> Set.ofList
+    let nested =
+        List.collect Walk.selectorExprs (Walk.nodeStatements n)
+        @ (n.Transitions |> List.choose (_.Delay >> Option.bind _.Times))
+        |> Reads.atNode n
+        |> Reads.known
+
+    Set.ofList (List.map (fun (look: Polarity.Look) -> look.Pattern.Record) looks @ cited)
+    + nested
 
 let private published (n: Node) =
     Walk.nodeStatements n

@@ -384,7 +384,7 @@ let filters (cx: Context) (n: Node) (layout: Layout) : CsMember list =
             + "> "
             + cx.Fresh("said", 0)
             + ")",
-            Publishers.canBeSaid cx n r.Name
+            Publishers.canBeSaid cx (Word "Me") r.Name
         ))
 
 /// `Initialise` and `Begin`, which runs `start`.

@@ -201,7 +201,7 @@ type Store(cx: Context, node: Node) =
     member _.Threshold
         (keyType: CsType, bound: CsExpr, map: CsExpr option, sign: string, isLargestFirst: bool, changes: CsExpr list)
         =
-        let text = sign + " " + Printer.printExpr 0 bound
+        let text = sign + " " + Printer.printExpr 0 bound + " " + Printer.printType keyType
 
         match thresholds.TryGetValue text with
         | true, (name, _, _) -> name

@@ -3,6 +3,7 @@ module Mommie.Core.CSharp.Running.Generate
 
 open Mommie.Core.Text
 open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Growth
 open Mommie.Core.CSharp
 open Mommie.Core.CSharp.Tree
@@ -34,16 +35,18 @@ let private analyse (p: Program) (isByHand: Node -> Transition -> bool) : Stabil
 
 /// What is bounded, and what may grow, in generated nodes. `byHand` is as in `Options`.
 let growth (byHand: string list) (p: Program) : Report.Finding list =
+    let p = IssuerSets.inProgram p
     Report.findings p (analyse p (isWrittenByHand false byHand))
 
 /// The matching plan of each transition in generated nodes, with its scans. `byHand` is as in `Options`.
 let plans (byHand: string list) (p: Program) : Explaining.Entries.TransitionPlan list =
+    let p = IssuerSets.inProgram p
     Explaining.Explain.plans p (analyse p (isWrittenByHand false byHand))
 
 /// The files by name, ready to write, and warnings (MOM5105); line ends are `\n`. Errors: MOM5101, something cannot run at a node; MOM5102,
 /// the namespace is none.
 let files (options: Options) (p: Program) : Result<(string * string) list * Diagnostic list, Diagnostic list> =
-    let p = if options.Simulates then Judges.withGhosts p else p
+    let p = IssuerSets.inProgram (if options.Simulates then Judges.withGhosts p else p)
     let cx = Context(p, options.SourceFile, options.Namespace, true)
 
     if not (Names.isNamespace options.Namespace) then

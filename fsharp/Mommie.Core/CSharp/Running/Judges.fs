@@ -117,7 +117,13 @@ let declaration (cx: Context) : CsDeclaration =
 
     let says =
         p.Records
-        |> List.map (fun r -> Do(Invoke(Word "Says", [], [ Word("formats." + cx.Members("formats").Member r.Name) ])))
+        |> List.map (fun r ->
+            let receiver = cx.Fresh("receiver", 0)
+
+            let intake =
+                Lambda([ cx.Fresh("said", 0); receiver ], Publishers.canBeSaid cx (Word receiver) r.Name)
+
+            Do(Invoke(Word "Says", [], [ Word("formats." + cx.Members("formats").Member r.Name); intake ])))
 
     {
         Doc =

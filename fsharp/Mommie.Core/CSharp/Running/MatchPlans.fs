@@ -84,6 +84,24 @@ let rec private withWaits (isGiven: bool) (before: Watched) (isInside: bool) (st
         { Step = step; Wait = wait }
         :: withWaits isGiven (if isCondition step then before else reads) (isInside || step.Does.IsEach) rest
 
+/// The record types of the negated patterns that a variable or another statement may make match no longer. An arrival
+/// must interrupt the delay at once, since the condition may hold again by the deadline.
+let private interrupting (steps: Step list) : Watched =
+    let negated (step: Step) : Pattern option =
+        match step.Origin with
+        | Origin.Unless p
+        | Origin.Where {
+                           Node = Unary(UnaryOp.Not, { Node = Known p })
+                       } when not (isConstant step.Reads) -> Some p
+        | Origin.Unless _
+        | Origin.Where _
+        | Origin.Pattern _
+        | Origin.Pick _ -> None
+
+    { nothing with
+        Records = steps |> List.choose negated |> List.map _.Record |> Set.ofList
+    }
+
 /// Another instance may become enabled, and a delay ends when a condition fails.
 let private afterwards (t: Transition) (hasChoices: bool) (groups: string list) (steps: Step list) : Wait list =
     match t.Delay with
@@ -95,7 +113,7 @@ let private afterwards (t: Transition) (hasChoices: bool) (groups: string list) 
         let others = List.filter _.Bound.IsNone first @ List.skip first.Length steps
 
         (first |> List.choose _.Bound |> List.map (opposite >> Threshold))
-        @ [ Change(readsOf others, groups) ]
+        @ [ Change(both (readsOf others) (interrupting steps), groups) ]
 
 let private choicesOf (t: Transition) : Binder list =
     List.collect chosen (Elements.ofTransition t) @ (t.Picks |> List.map _.Binder)

@@ -138,6 +138,9 @@ let private ofQuorum (cx: Context) (env: Env) (n: Node) (e: Element) (p: Pattern
 
     let part = Member(holder, "Part")
 
+    if IssuerSets.isUsedInAuditors p then
+        Patterns.refuseOwnSet cx p
+
     let fields =
         List.zip (cx.Record(p.Record).Fields) p.Fields
         |> List.choose (fun (f, c) ->
@@ -297,7 +300,7 @@ let private pick (cx: Context) (env: Env) (n: Node) (g: Generator) : Step =
             cx.LoopVariable(g.Binder.Name, "each" + Names.pascal ((cx.Local g.Binder.Name).TrimStart '@'))
 
         let item =
-            match g.Source.Type with
+            match sourceType g with
             | TSet t
             | TSeq t -> t
             | t -> t
@@ -307,7 +310,7 @@ let private pick (cx: Context) (env: Env) (n: Node) (g: Generator) : Step =
             (Origin.Pick g)
             []
             [ g.Source ]
-            (Each(cx.Type item, each, translate env g.Source.Type g.Source, [ g.Binder, Word each ]))
+            (Each(cx.Type item, each, translate env (sourceType g) g.Source, [ g.Binder, Word each ]))
 
 /// The steps of a trigger, in source order.
 let ofTrigger (cx: Context) (env: Env) (n: Node) (t: Transition) (elements: Element list) : Step list =

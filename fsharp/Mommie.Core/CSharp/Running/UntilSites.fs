@@ -61,10 +61,14 @@ let private environmentOf (cx: Context) (n: Node) (watch: Untils.Watch) : Env =
     List.indexed watch.Captured |> List.fold bindItem (environment cx n.Role "this")
 
 /// Like every other statement, one that no PUBLISH can have produced is ignored.
-let private matches (env: Env) (n: Node) (p: Pattern) : CsExpr =
+let private matches (env: Env) (p: Pattern) : CsExpr =
     let said = env.Context.Fresh("said", 0)
     let conditions = Patterns.conditions env (Word said) p |> List.map snd
-    Lambda([ said; captured env.Context ], conjunction (conditions @ [ Publishers.canBeSaid env.Context n p.Record ]))
+
+    Lambda(
+        [ said; captured env.Context ],
+        conjunction (conditions @ [ Publishers.canBeSaid env.Context (Word "Me") p.Record ])
+    )
 
 let private quorum (env: Env) (p: Pattern) (site: CsExpr) : CsExpr =
     match p.Issuer with
@@ -111,7 +115,7 @@ let private construction (cx: Context) (n: Node) (site: Watches.Site) : CsStatem
             numberOf watch.Pattern.Record
             Formats.formatOf cx "formats" Set.empty (TRecord watch.Pattern.Record)
             capturedFormat cx watch
-            matches env n watch.Pattern
+            matches env watch.Pattern
         ]
 
     let created =

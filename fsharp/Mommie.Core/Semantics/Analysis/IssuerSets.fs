@@ -140,6 +140,18 @@ let normalize (program: Program) (model: Model) : Program * Model =
     else
         program, model
 
+/// The same for the back ends that have no MODEL.
+let inProgram (program: Program) : Program = Editing.program (edit program) program
+
+/// Whether the auditor slot uses the pattern's own issuer set.
+let isUsedInAuditors (p: Pattern) : bool =
+    List.exists (mentions p) (Walk.auditorExprs p.Auditor)
+
+/// The error for a pattern that uses its issuer set where that cannot be deferred.
+let neededEarly (code: string) (p: Pattern) : Diagnostic =
+    Diagnostic.error code p.Span $"this pattern needs its issuer set {(issuerSet p).Value.Name} before it is chosen"
+    |> Diagnostic.withMend "Bind the set in a trigger, and test it with a separate KNOWN in WHERE."
+
 /// The same for a property that need not be one of the program's.
 let inProperty (program: Program) (p: Property) : Property =
     { p with
@@ -166,13 +178,8 @@ let problems (isLive: bool) (program: Program) (model: Model) : Diagnostic list 
         ]
 
     let hasOwnAuditors (p: Pattern) : bool =
-        List.exists (mentions p) (Walk.auditorExprs p.Auditor)
+        isUsedInAuditors p
         && not (selectors |> List.exists (fun other -> obj.ReferenceEquals(other, p)))
 
     untils @ List.filter hasOwnAuditors (patternsIn program model)
-    |> List.map (fun p ->
-        Diagnostic.error
-            "MOM4001"
-            p.Span
-            $"this pattern needs its issuer set {(issuerSet p).Value.Name} before it is chosen"
-        |> Diagnostic.withMend "Bind the set in a trigger, and test it with a separate KNOWN in WHERE.")
+    |> List.map (neededEarly "MOM4001")

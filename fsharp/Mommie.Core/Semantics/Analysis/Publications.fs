@@ -178,7 +178,11 @@ let rec private implied (program: Program) (e: Expr) : Expr option =
         | Some one, None
         | None, Some one -> Some one
         | None, None -> None
-    | Binary(BinaryOp.Or, a, b) -> Option.map2 (joined BinaryOp.Or) (again a) (again b)
+    | Binary(BinaryOp.Or, a, b) ->
+        // Without the conjuncts that guarded it, the left side may be undefined although the right one holds.
+        again a
+        |> Option.filter (fun weaker -> isFixed program a || not (Failures.exists program (fun _ _ -> true) weaker))
+        |> fun left -> Option.map2 (joined BinaryOp.Or) left (again b)
     | Unary(UnaryOp.Not, { Node = Unary(UnaryOp.Not, a) }) -> again a
     | Unary(UnaryOp.Not, { Node = Binary(BinaryOp.Or, a, b) }) -> again (joined BinaryOp.And (negation a) (negation b))
     | Unary(UnaryOp.Not, { Node = Binary(BinaryOp.And, a, b) }) -> again (joined BinaryOp.Or (negation a) (negation b))

@@ -1,0 +1,53 @@
+using Mommie.Nodes.Tests.Snapshots;
+using Xunit.Sdk;
+
+namespace Mommie.Nodes.Tests.Campaign;
+
+/// <summary>Runs a program's nodes under a few seeds, and applies every oracle.</summary>
+internal static class Oracles
+{
+    private const int RunsPerProgram = 3;
+    private const int StepsPerRun = 40;
+
+    /// <summary>The first disagreement, or null.</summary>
+    internal static string? Compare(Modelled model, Built built, Action<string> count)
+    {
+        try
+        {
+            return built.Program is { } program
+                ? Enumerable
+                    .Range(0, RunsPerProgram)
+                    .Select(seed => Compare(model, program, seed, count))
+                    .FirstOrDefault(d => d != null)
+                : built.Fault;
+        }
+        catch (XunitException error)
+        {
+            return $"a snapshot changes the node: {error.Message}";
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            return $"internal error: {error}";
+        }
+    }
+
+    // The first run takes no snapshots, and feeds the assertions.
+    private static string? Compare(Modelled model, Generated program, int seed, Action<string> count)
+    {
+        var run =
+            seed == 0
+                ? new Schedule(program, model, seed) { KeepsKnowledge = true }
+                : new Schedule(program, model, seed, (_, create, host) => new TwinnedCore(create, host, 4 * seed - 1));
+        var report = run.Run(StepsPerRun).Replay();
+        if (NodeOracle.IsOrderDependent(report))
+        {
+            count("runs excused: the order of a FOREACH matters");
+            return null;
+        }
+
+        count(run.Stopped is null ? "runs" : "runs that a failed ASSERT or an evaluation error stops");
+        if (NodeOracle.Compare(model, run, report, count) is { } difference)
+            return $"{difference}\n{run.Describe()}";
+        return run.KeepsKnowledge && report.Accepted ? new AssertionOracle(model, program, count).Compare(run) : null;
+    }
+}
