@@ -216,7 +216,15 @@ let internal agrees
     =
     let program = program programText
     let tree = deployment deploy
-    let result = prover.Judge(program, "test.deploy", tree)
+    let judged = prover.Judge(program, "test.deploy", tree)
+
+    // The oracle's clusters are too large to have statements whose only verifier is their issuer.
+    let result =
+        { judged with
+            Obligations =
+                judged.Obligations
+                |> List.filter (fun o -> not (o.About.EndsWith "(self-verified)"))
+        }
 
     let catalogue =
         match Parser.parseDeployment "catalogue" Mechanisms.catalogueText.Value with
@@ -336,6 +344,7 @@ let internal caseOf (seed: int) : Case =
             Record = record
             // Whose word the program asks for one by one, or counts.
             Counted = record <> "Order"
+            Admitted = None
             Slots =
                 fun _ ->
                     // A reply is for one client, whichever it is.

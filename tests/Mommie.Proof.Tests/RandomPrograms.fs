@@ -37,16 +37,19 @@ type private Slot =
         Text: string
         Reads: string list
         Value: Scene -> string list
+        /// what a receiver must allow for, who does not know those names; None is anybody
+        Bound: Scene -> string list option
     }
 
 let private minus a b =
     a |> List.filter (fun x -> not (List.contains x b))
 
-let private combine (text: string) f (a: Slot) (b: Slot) =
+let private combine (text: string) f bound (a: Slot) (b: Slot) =
     {
         Text = $"{a.Text} {text} {b.Text}"
         Reads = a.Reads @ b.Reads |> List.distinct
         Value = fun s -> f (a.Value s) (b.Value s)
+        Bound = fun s -> bound (a.Bound s) (b.Bound s)
     }
 
 let private constant text value =
@@ -54,6 +57,7 @@ let private constant text value =
         Text = text
         Reads = []
         Value = value
+        Bound = value >> Some
     }
 
 /// What a name of unknown value can be: `x` a replica, `y` a client, `leader` a variable, `some` a set of replicas, `who` and
@@ -81,6 +85,10 @@ let private local name =
         Text = name
         Reads = [ name ]
         Value = fun s -> s.Slots[name]
+        Bound =
+            fun s ->
+                Some(List.concat (unknown s.People).[name] |> List.distinct)
+                |> Option.filter (List.contains trusted.Head >> not)
     }
 
 let private braces (a: Slot) = { a with Text = "{ " + a.Text + " }" }
@@ -92,11 +100,25 @@ let private r' = constant "R" _.People.Replicas
 let private c' = constant "C" _.People.Clients
 let private s' = constant "S" _.People.Servers
 
-let private union a b = combine "UNION" (@) a b
-let private without a b = combine "MINUS" minus a b
+let private union a b =
+    combine "UNION" (@) (Option.map2 (@)) a b
+
+let private without a (b: Slot) =
+    combine
+        "MINUS"
+        minus
+        (if b.Reads.IsEmpty then
+             Option.map2 minus
+         else
+             fun all _ -> all)
+        a
+        b
 
 let private both a b =
-    combine "INTERSECT" (fun a b -> List.filter (fun x -> List.contains x b) a) a b
+    let common a b =
+        List.filter (fun x -> List.contains x b) a
+
+    combine "INTERSECT" common (fun a b -> Option.map2 common a b |> Option.orElse a |> Option.orElse b) a b
 
 let private own role =
     match role with
@@ -326,6 +348,12 @@ let private seen people witness (sites: Site list) (cluster: Oracle.Cluster) (s:
         Counted =
             sites
             |> List.exists (fun x -> x.Record = s.Record && (x.Until.IsSome || not (List.isEmpty x.Cited)))
+        Admitted =
+            Some(fun i ->
+                let bound (slot: Slot) : string list =
+                    slot.Bound(scene i Map.empty) |> Option.defaultValue (people.Members @ trusted)
+
+                bound s.Verifiers, bound s.Auditors)
         Slots =
             fun i ->
                 choices

@@ -405,15 +405,34 @@ let private inSlot (ctx: Context) (site: Site) (slot: SetShape) (p: Term) =
             neg (Same(p, claimed.Issuer))
         ]
 
-/// A principal that a site can send to.
+let private isSoleVerifier (site: Site) (p: Term) : Formula =
+    conj
+        [
+            Same(p, claimed.Issuer)
+            ForAll([ "p", Principal ], Implies(memberOf site.Verifiers "p", Same("p", claimed.Issuer)))
+        ]
+
+/// A principal that a site can send to; the issuer, if the site is self-verified.
 let verifierPart (ctx: Context) (site: Site) (v: Term) : Part =
     join
         [
             constant v Principal
-            under
-                (fact "verifiers" "only intended verifiers of the site are sent to, and accept")
-                (inSlot ctx site site.Verifiers v)
+            if site.IsSelfVerified then
+                under (fact "verifiers" "the issuer is the only verifier") (isSoleVerifier site v)
+            else
+                under
+                    (fact "verifiers" "only intended verifiers of the site are sent to, and accept")
+                    (inSlot ctx site site.Verifiers v)
         ]
+
+/// For whom the token was made that an auditor is shown.
+let shownPart (site: Site) (w: Term) : Part =
+    if site.IsSelfVerified then
+        under (fact "given.shown" "the issuer is the only verifier") (isSoleVerifier site w)
+    else
+        under
+            (fact "given.shown" "the evidence was made for an intended verifier other than the issuer")
+            (conj [ memberOf site.Verifiers w; neg (Same(w, claimed.Issuer)) ])
 
 /// That a principal is one that a site makes an auditor, other than the issuer.
 let isAuditor (ctx: Context) (site: Site) (a: Term) : Formula = inSlot ctx site site.Auditors a
@@ -693,5 +712,7 @@ let identify (ctx: Context) (code: Code) (site: Site) (line: Line option) (about
                 string site.Number
                 where
                 about
+                if site.IsSelfVerified then
+                    "self-verified"
             ]
     )

@@ -149,6 +149,36 @@ let private all (f: Term -> Formula) = ForAll([ "p", Principal ], f "p")
 
 let private inRole (r: string) (p: Term) = Atom(roleSymbol r, [ p ])
 
+/// That FAULTS lets a principal fail in one of these ways: a clause covers it, and none with a bound of 0 does.
+let mayFail (program: Program) (isZero: Fault -> bool) (kinds: FaultKind list) (p: Term) : Formula =
+    disj
+        [
+            for kind in kinds do
+                let zero, others =
+                    program.Faults |> List.filter (fun f -> f.Kind = kind) |> List.partition isZero
+
+                conj (
+                    disj [ for f in others -> inRole f.Role p ]
+                    :: [ for f in zero -> neg (inRole f.Role p) ]
+                )
+        ]
+
+/// A clause with a bound of 0 spares its role's members, even if another clause covers them.
+let private spared (ctx: Context) (predicate: Term -> Formula) (kinds: FaultKind list) (verb: string) =
+    let program = ctx.Program
+
+    let isOverridden (zero: Fault) : bool =
+        List.contains zero.Kind kinds
+        && isZero ctx zero
+        && failing ctx [ zero.Kind ]
+           |> List.exists (fun role -> root program role = root program zero.Role)
+
+    [
+        if List.exists isOverridden program.Faults then
+            fact $"faults.{verb}.spared" $"no member of a role with AT MOST 0 {verb}s (FAULTS)",
+            all (fun p -> Implies(predicate p, mayFail program (isZero ctx) kinds p))
+    ]
+
 /// Faults of one kind: whoever is faulty is of a role that FAULTS names, and nobody TRUSTED is.
 let private faults (ctx: Context) (predicate: Term -> Formula) (roles: string list) (verb: string) =
     let program = ctx.Program
@@ -413,8 +443,10 @@ let basisFor (ctx: Context) (stopping: bool) (spoken: Spoken) =
 
     let facts =
         faults ctx corrupt (lyingRoles ctx) "lie"
+        @ spared ctx corrupt [ FaultKind.Byzantine ] "lie"
         @ (if stopping then
                faults ctx mayStop (stoppingRoles ctx) "stop"
+               @ spared ctx mayStop [ FaultKind.Byzantine; FaultKind.Crash ] "stop"
            else
                [])
         @ bindings

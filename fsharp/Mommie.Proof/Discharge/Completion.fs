@@ -10,6 +10,9 @@ open Mommie.Proof.Vocabulary
 open Mommie.Proof.Obligation
 open Mommie.Proof.Instances
 
+module Syntax = Mommie.Core.Syntax.Tree
+module Types = Mommie.Core.Model.Types
+
 /// The clusters in which the refuted obligations of a deployment are tried.
 type Clusters =
     {
@@ -151,8 +154,55 @@ let private valueOf (e: Expr) : string option =
     | PrincipalAtom p -> Some p
     | _ -> None
 
+/// The truth of a fixed condition for an issuer in a cluster; None if it needs a constant that has no value there.
+let private truthIn (ctx: Context) (i: Instance) (issuer: string) (e: Expr) : bool option =
+    let constants = fst (Constants.needs ctx.Program e)
+
+    if constants |> Set.forall i.Started.World.Constants.ContainsKey then
+        match Given.worth i.Started (Some issuer) e with
+        | Worth.Truth holds -> Some holds
+        | Worth.Undefined _ -> Some false
+        | Worth.Open
+        | Worth.Integer _
+        | Worth.Other -> None
+    else
+        None
+
+/// The members for whom the site's PUBLISH can run in a cluster.
+let private issuersIn (ctx: Context) (site: Site) (i: Instance) : string list =
+    i.Members
+    |> List.filter (fst >> (=) site.Role)
+    |> List.collect snd
+    |> List.filter (fun p -> site.Conditions |> List.forall (truthIn ctx i p >> (<>) (Some false)))
+
+/// The values that a site's fixed slots have in a cluster, for each issuer among these principals.
+let private slotsIn
+    (ctx: Context)
+    (site: Site)
+    (i: Instance)
+    (known: Set<string>)
+    (everybody: string list)
+    : Formula list =
+    let make = Mommie.Core.Model.Editing.make
+
+    [
+        for slot in site.Symbols |> List.filter (fun s -> known.Contains s.Symbol) do
+            for e, issuer in List.allPairs (Option.toList slot.Fixed) (issuersIn ctx site i) do
+                for p in (if List.contains issuer everybody then everybody else []) do
+                    let op, holds =
+                        if slot.IsPredicate then
+                            Syntax.BinaryOp.In, Atom(slot.Symbol, [ atomSymbol p ])
+                        else
+                            Syntax.BinaryOp.Equal, Same(slot.Symbol, atomSymbol p)
+
+                    let test = make Types.TBool (Binary(op, make Types.TPrincipal (PrincipalAtom p), e))
+
+                    for truth in Option.toList (truthIn ctx i issuer test) do
+                        Implies(Same(issuerSymbol, atomSymbol issuer), (if truth then holds else neg holds))
+    ]
+
 /// The obligation in one cluster, with the questions who is who in it.
-let inCluster (ctx: Context) (number: int) (i: Instance) (s: Script) : Script =
+let private inCluster (ctx: Context) (site: Site) (number: int) (i: Instance) (s: Script) : Script =
     let guard = fact "this-cluster" "a cluster in which every ASSUME is true"
 
     let which =
@@ -228,28 +278,14 @@ let inCluster (ctx: Context) (number: int) (i: Instance) (s: Script) : Script =
 
         // With a bound of 0 nobody of a role fails.
         let failing (predicate: Term -> Formula) kinds =
-            let mayFail =
-                ctx.Program.Faults
-                |> List.filter (fun f ->
-                    List.contains f.Kind kinds
-                    && (match f.AtMost |> Option.bind (Given.number i.Started) with
-                        | Some n -> n > 0L
-                        | None -> true))
-                |> List.map _.Role
+            let isZero (f: Fault) : bool =
+                f.AtMost
+                |> Option.bind (Given.number i.Started)
+                |> Option.exists (fun n -> n <= 0L)
 
-            ctx.Program.Roles
-            |> List.filter _.Parent.IsNone
-            |> List.map (fun r ->
-                ForAll(
-                    [ "p", Principal ],
-                    Implies(
-                        conj [ inRole r.Name "p"; predicate "p" ],
-                        mayFail
-                        |> List.filter (fun f -> root ctx.Program f = r.Name)
-                        |> List.map (fun f -> inRole f "p")
-                        |> disj
-                    )
-                ))
+            [
+                ForAll([ "p", Principal ], Implies(predicate "p", mayFail ctx.Program isZero kinds "p"))
+            ]
 
         let faults =
             failing corrupt [ Mommie.Core.Syntax.Tree.FaultKind.Byzantine ]
@@ -282,7 +318,10 @@ let inCluster (ctx: Context) (number: int) (i: Instance) (s: Script) : Script =
                             })
                 })
 
-        let s = add guard functions (distinct :: roles @ constants @ faults) [ which ] s
+        let slots = slotsIn ctx site i known everybody
+
+        let s =
+            add guard functions (distinct :: roles @ constants @ faults @ slots) [ which ] s
 
         { s with
             Dimensions = s.Dimensions @ questions
@@ -312,7 +351,7 @@ let scene (instances: Instance list) (answers: Map<string, string>) : Scene =
 let private mostScenes = 16
 
 /// The scripts that ask whether a refutation can happen, one after the other: the first that can be satisfied shows how.
-let scenes (clusters: Clusters) (s: Script) : Script seq =
+let scenes (clusters: Clusters) (site: Site) (s: Script) : Script seq =
     let tried (all: (int * Instance) list) =
         if isAboutPrincipals s then
             // Each choice of numbers first, and then how large the roles are.
@@ -332,9 +371,11 @@ let scenes (clusters: Clusters) (s: Script) : Script seq =
 
     clusters.Instances.Value
     |> List.indexed
-    |> List.groupBy (fun (_, i) -> i.Overlap)
+    |> List.filter (fun (_, i) -> site.Conditions.IsEmpty || not (issuersIn clusters.Context site i).IsEmpty)
+    |> List.filter (fun (_, i) -> site.IsSelfVerified || not i.IsMinimal)
+    |> List.groupBy (fun (_, i) -> i.Overlap, i.IsMinimal)
     |> Seq.collect (snd >> tried)
-    |> Seq.map (fun (k, i) -> inCluster clusters.Context k i s)
+    |> Seq.map (fun (k, i) -> inCluster clusters.Context site k i s)
 
 /// Whether a refutation stands as it is: it is one of numbers, and they take every ASSUME into account.
 let stands (clusters: Clusters) (s: Script) : bool =

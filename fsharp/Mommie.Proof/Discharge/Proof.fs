@@ -13,24 +13,29 @@ open Mommie.Proof.Obligation
 open Mommie.Proof.Discharge
 open Mommie.Proof.Results
 
+let private atIntake (ask: Context -> Sites.Site -> Obligation list) (ctx: Context) : Sites.Site -> Obligation list =
+    Sites.atIntake >> ask ctx
+
 /// What asks which codes of a site, in the order in which they are told.
 let questions: (Code list * (Context -> Sites.Site -> Obligation list)) list =
     [
         [ Code.Cover ], Cover.cover
         [ Code.Cover ], Members.cover
-        [ Code.Bind ], Bind.bind
-        [ Code.Keys ], Keys.keys
+        [ Code.Bind ], atIntake Bind.bind
+        [ Code.Keys ], atIntake Keys.keys
         [ Code.Verify ], Verify.verify
         [ Code.Verify ], Dissemination.verify
         [ Code.Verify; Code.Authentic ], Members.believed
-        [ Code.Authentic ], Authenticity.authentic
-        [ Code.AuditSound ], Authenticity.auditSound
-        [ Code.AuditTransfer ], Transfer.auditTransfer
+        [ Code.Authentic ], atIntake Authenticity.authentic
+        [ Code.AuditSound ], atIntake Authenticity.auditSound
+        [ Code.AuditTransfer ], atIntake Transfer.auditTransfer
+        [ Code.Bind; Code.Keys; Code.AuditSound ], atIntake SelfVerified.soundness
+        [ Code.AuditTransfer ], SelfVerified.transfer
         [ Code.Reference ], References.reference
         [ Code.Cite ], References.cite
         [ Code.Bind; Code.Live ], Batches.batches
-        [ Code.Merge ], Merge.merge
-        [ Code.Trust ], Reliance.trust
+        [ Code.Merge ], atIntake Merge.merge
+        [ Code.Trust ], atIntake Reliance.trust
         [ Code.Trust; Code.Live; Code.Cover ], Nested.nested
         [ Code.Live ], Reliance.live
         [ Code.Live ], Dissemination.live

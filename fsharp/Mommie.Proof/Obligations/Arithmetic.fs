@@ -159,11 +159,14 @@ let basis (ctx: Context) =
         fact "sizes" "no role has fewer members than principals that the deployment names"
 
     let named =
-        program.Roles
-        |> List.map (fun r ->
-            let n = ctx.Named |> List.filter (fun a -> a.Role = Some r.Name) |> List.length
+        [
+            for r in program.Roles do
+                let count = (Assumptions.named program ctx.Named r.Name).Length
+                sizes.Symbol, Compare(">=", countSymbol r.Name, string count)
 
-            sizes.Symbol, Compare(">=", countSymbol r.Name, string n))
+                for parent in Option.toList r.Parent do
+                    sizes.Symbol, Compare("<=", countSymbol r.Name, countSymbol parent)
+        ]
 
     let assumed =
         program.Assumptions

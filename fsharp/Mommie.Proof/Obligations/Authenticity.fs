@@ -179,6 +179,19 @@ let evidenceLines (ctx: Context) (site: Site) (issuer: Term) (auditor: Term) (ve
                 ]
     ]
 
+/// Whether a forger may choose the verifier whose token it shows. INTAKE does not test the other verifiers that a
+/// statement names, and an auditor can check a MAC whose key is not specific to one of them.
+let private isForAnyVerifier (site: Site) (line: Line) (u: Use) : bool =
+    match u.Mechanism.Evidence with
+    | Token(made, check) ->
+        line.Kind = LineKind.Authentication
+        && not site.IsSelfVerified
+        && made.Name = check.Name
+        && not (List.contains Party.Verifier check.Parameters)
+    | OnChannel
+    | Attested _
+    | AttestedBySet _ -> false
+
 /// AUDIT-SOUND for every line under which evidence is made, if the site has auditors.
 let auditSound (ctx: Context) (site: Site) : Obligation list =
     let w = "w"
@@ -235,10 +248,13 @@ let auditSound (ctx: Context) (site: Site) : Obligation list =
                                     honestPart claimed.Issuer
                                     honestPart a
                                     under applies way.Matches
-                                    given
-                                        "shown"
-                                        "the evidence was made for an intended verifier other than the issuer"
-                                        (conj [ memberOf site.Verifiers w; neg (Same(w, claimed.Issuer)) ])
+                                    (if isForAnyVerifier site line u then
+                                         given
+                                             "shown"
+                                             "the statement names a verifier other than the issuer"
+                                             (neg (Same(w, claimed.Issuer)))
+                                     else
+                                         shownPart site w)
                                     given
                                         "intended"
                                         "an auditor is convinced of nothing that it may not audit"

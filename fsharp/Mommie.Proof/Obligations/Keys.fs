@@ -68,16 +68,7 @@ let passages (ctx: Context) (site: Site) : Passage list =
                 given "intended" "an auditor is convinced of nothing that it may not audit" (inGroup a claimed.Auditors)
             ]
 
-    let shownTo =
-        join
-            [
-                toAuditor
-                constant w Principal
-                given
-                    "shown"
-                    "the evidence was made for an intended verifier other than the issuer"
-                    (conj [ memberOf site.Verifiers w; neg (Same(w, claimed.Issuer)) ])
-            ]
+    let shownTo = join [ toAuditor; constant w Principal; shownPart site w ]
 
     // The ends of a leg that are parties are honest here; TRUST asks whether that may be relied on.
     let honestEnds (signer: Term) (receiver: Term) =

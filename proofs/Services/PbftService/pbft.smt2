@@ -4703,6 +4703,106 @@
 ; with the negated claim: unsat is proved, sat is refuted
 (check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.ED25519 negated-claim))
 
+; ==== AUDIT-TRANSFER-508b6052: ViewChange, Leave
+(reset)
+; AUDIT-TRANSFER: an honest issuer that is the only verifier of its ViewChange can convince every honest auditor
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun convinced () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; the issuer is the only verifier
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= v i) (forall ((p Principal)) (=> (= p slot.principal1) (= p i))))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> line.non-repudiation.1 (=> true convinced)))
+(assert (=> negated-claim (not convinced)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors honest.i honest.a applies line.non-repudiation.1))
+(reset)
+; AUDIT-TRANSFER: an honest issuer that is the only verifier of its ViewChange can convince every honest auditor
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun convinced () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; the issuer is the only verifier
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= v i) (forall ((p Principal)) (=> (= p slot.principal1) (= p i))))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> line.non-repudiation.1 (=> true convinced)))
+(assert (=> negated-claim (not convinced)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors honest.i honest.a applies line.non-repudiation.1 negated-claim))
+
 ; ==== REFERENCE-85ed27d4: Request, Submit
 (reset)
 ; REFERENCE: equal digests of Request.op mean equal records

@@ -280,7 +280,7 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
 
         return CheckEvidence(text, list, true, out var statement)
             ?? (
-                parts.Rules.IsAuditable(text, verified, byChannel)
+                parts.Rules.IsAuditable(text, parts.Me, verified, byChannel)
                     ? Take(text, list, statement, text.Issuer)
                     : "its evidence is missing"
             );

@@ -15,6 +15,7 @@ public abstract class Judge
     private readonly List<Invariant> invariants = [];
     private readonly List<FaultRule> faults = [];
     private readonly List<RecordText> records = [];
+    private readonly List<Func<WireStatement, Principal, bool>> intakeTests = [];
     private StandIn? application;
     private HashSet<Principal> liars = [];
     private HashSet<Principal> crashing = [];
@@ -43,6 +44,10 @@ public abstract class Judge
     internal IReadOnlyList<RecordText> Records => records;
 
     internal PrincipalTable Principals { get; }
+
+    /// <summary>Whether the receiver's INTAKE test admits the statement. Attestations have no such test.</summary>
+    internal bool PassesIntake(WireStatement statement, Principal receiver) =>
+        statement.RecordType >= intakeTests.Count || intakeTests[statement.RecordType](statement, receiver);
 
     /// <summary>Says who fails in the run.</summary>
     internal void Begin(IEnumerable<Principal> lying, IEnumerable<Principal> stopping) =>
@@ -115,8 +120,16 @@ public abstract class Judge
     /// <summary>A RECORD of the program, in the order of the program.</summary>
     /// <typeparam name="TRecord">Its type.</typeparam>
     /// <param name="format">How it is written.</param>
-    protected void Says<TRecord>(Format<TRecord> format)
-        where TRecord : class, IRecord => records.Add(RecordText.Of(format, Principals));
+    /// <param name="canBeSaid">The INTAKE test of a statement at a receiver. It does not read the record.</param>
+    protected void Says<TRecord>(Format<TRecord> format, Func<Said<TRecord>, Principal, bool> canBeSaid)
+        where TRecord : class, IRecord
+    {
+        records.Add(RecordText.Of(format, Principals));
+        intakeTests.Add(
+            (s, receiver) =>
+                Patterns.IsDefinedAndTrue(() => canBeSaid(new(s.Issuer, s.Verifiers, s.Auditors, null!), receiver))
+        );
+    }
 
     /// <summary>The application that INVARIANTs ask.</summary>
     /// <param name="standIn">The program's stand-in.</param>

@@ -121,6 +121,18 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
     /// <summary>An honest node has been convinced of a statement.</summary>
     internal void Believe(Principal me, WireStatement statement, bool isCited)
     {
+        if (!judge.PassesIntake(statement, me))
+        {
+            Violation ??= IsPublished(statement)
+                ? Broken(
+                    "INTAKE",
+                    $"{statement.Issuer} published {names.Of(statement)}, and {me} drops it",
+                    [$"{me} finds no PUBLISH that can have sent it."]
+                )
+                : null;
+            return;
+        }
+
         believed.Add((statement, me));
         if (Violation is not null || statement.RecordType >= attestation || !IsHonest(statement.Issuer))
         {

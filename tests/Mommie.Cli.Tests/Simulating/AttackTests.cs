@@ -12,7 +12,6 @@ public sealed partial class AttackTests
 {
     private static readonly string[] Always =
     [
-        "Paxos/refuted/type-confusion",
         "PrimaryBackup/refuted/digest",
         "PrimaryBackup/refuted/group",
         "PrimaryBackup/refuted/plain",
@@ -32,8 +31,12 @@ public sealed partial class AttackTests
         ["Verdicts/refuted/few-attest"] = "AUDIT-TRANSFER",
     };
 
-    /// <summary>Every deployment of specs/ that is refuted.</summary>
-    public static TheoryData<string> Refuted => [.. Deployments().Where(d => d.Contains("/refuted/"))];
+    /// <summary>
+    /// Every deployment of specs/ that is refuted, but one: no role of Paxos sends two record types with the same encoding,
+    /// so nodes drop whatever type confusion yields.
+    /// </summary>
+    public static TheoryData<string> Refuted =>
+        [.. Deployments().Where(d => d.Contains("/refuted/") && d != "Paxos/refuted/type-confusion")];
 
     /// <summary>Every deployment of specs/ that is proved.</summary>
     public static TheoryData<string> Proved => [.. Deployments().Where(d => !d.Contains("/refuted/"))];
@@ -58,6 +61,34 @@ public sealed partial class AttackTests
     {
         var run = Simulate(deployment, TestTier.Size("3000", "100000"));
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
+    }
+
+    [Fact]
+    public void A_token_that_omits_the_record_type_turns_one_statement_into_another()
+    {
+        using var scratch = new Scratch();
+        var deployment = Regex.Replace(
+            File.ReadAllText(Repository.PathOf("specs", "Bracha", "hmac.deploy")),
+            "HMAC-SHA256",
+            "PAIR"
+        );
+        const string mechanism = """
+            MECHANISM PAIR {
+              KEY k(issuer, verifier) HELD BY issuer, verifier;
+              TOKEN MADE WITH k CHECKED WITH k COVERS (program, deployment, epoch, issuer, V, A, content);
+            }
+
+            """;
+        var run = Tool.Run(
+            "simulate",
+            Repository.PathOf("specs", "Bracha", "Bracha.mommie"),
+            "--deployment",
+            scratch.Write("untyped.deploy", mechanism + deployment),
+            "--allow-unproved",
+            "--no-invariants"
+        );
+        Assert.Equal(ExitCode.Refuted, run.Code);
+        Assert.Contains("changes its record type", run.Output + run.Error);
     }
 
     // A run that ends while parties still attest has shown nothing, and neither has one that nobody attacks.

@@ -111,6 +111,20 @@ let convincedOfForged w (tokens: Tokens) liars (s: Site) i (v, a) =
                    && legAccepts w tokens liars ByProgram l u v p p
                | _ -> useAccepts w tokens liars (l, u) a p p))
 
+/// The same for any verifier that a forger names, where an auditor checks a MAC whose key is not specific to that verifier.
+let convincedViaAnyVerifier (w: World) (tokens: Tokens) (liars: Set<string>) (s: Site) (i: string) (a: string) : bool =
+    let isForged (v: string) (l: Line, u: Use) : bool =
+        match u.Mechanism.Evidence with
+        | Token(mk, ck) when mk.Name = ck.Name && not (List.contains Verifier ck.Parameters) ->
+            mayHold w u l ck false i v a
+            && tokens.Targets s i
+               |> List.exists (fun p -> List.contains a p.A && legAccepts w tokens liars ByProgram l u v p p)
+        | _ -> false
+
+    (w.Evidence i a s.Record).IsNone
+    && w.Others i w.Names
+       |> List.exists (fun v -> usesOf w i v s.Record |> List.exists (isForged v))
+
 // ---- AUDIT-TRANSFER: what a verifier holds and an auditor does not believe
 
 let private attestationStays (w: World) (tokens: Tokens) liars (s: Site) i v a (z: End) =
@@ -210,7 +224,10 @@ let questions: (string * (World -> Tokens -> Set<string> -> bool)) list =
         ask believed true (fun w tokens liars s i ->
             w.Pairs s i
             |> List.filter (snd >> honest liars)
-            |> List.exists (convincedOfForged w tokens liars s i))
+            |> List.exists (convincedOfForged w tokens liars s i)
+            || w.Auditors s i
+               |> List.filter (honest liars)
+               |> List.exists (convincedViaAnyVerifier w tokens liars s i))
         "AUDIT-TRANSFER",
         ask believed false (fun w tokens liars s i ->
             w.Pairs s i

@@ -13,17 +13,18 @@ let rec private subsets k xs =
     | k, x :: rest -> (subsets (k - 1) rest |> List.map (fun s -> x :: s)) @ subsets k rest
 
 let private codes (w: World) : Set<string> =
-    let tokens = Tokens w
+    let admitted = w.AtIntake()
+    let tokens = Tokens admitted
 
     // No attack needs more than two liars.
     let liars = subsets 2 w.Cluster.Lying |> List.map Set.ofList |> List.distinct
 
     let forged =
         Forgery.questions
-        |> List.filter (fun (_, refutes) -> liars |> List.exists (refutes w tokens))
+        |> List.filter (fun (_, refutes) -> liars |> List.exists (refutes admitted tokens))
         |> List.map fst
 
-    Set.ofList (Delivery.judge w @ Stages.judge w @ Counting.judge w @ forged)
+    Set.ofList (Delivery.judge w @ Stages.judge w @ Counting.judge admitted @ forged)
 
 /// The worlds that a deployment can be in. Where lines rest on the word of a set, it is that of some honest member, whichever
 /// that is: each in turn.

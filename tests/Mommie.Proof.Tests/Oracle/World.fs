@@ -49,6 +49,8 @@ type Site =
         Record: string
         /// everything that the slots can be for an issuer
         Slots: string -> Slots list
+        /// the verifiers and auditors that a receiver accepts from an issuer, if not just those of `Slots`
+        Admitted: (string -> string list * string list) option
         /// whether nodes hold the statements of several issuers at once, so that they may count them
         Counted: bool
     }
@@ -114,6 +116,23 @@ type World
 
     let pairs =
         ofSite (fun i x -> List.allPairs (others i x.Verifiers) (others i x.Auditors))
+
+    let admitted (s: Site) (bounds: string -> string list * string list) : Site =
+        let slots (issuer: string) : Slots list =
+            let verifiers, auditors = bounds issuer
+
+            [
+                { (s.Slots issuer).Head with
+                    Verifiers = verifiers
+                    Auditors = auditors
+                }
+            ]
+
+        { s with Slots = slots }
+
+    /// The world as receivers see it, who cannot read an issuer's variables.
+    member _.AtIntake() : World =
+        World(cluster, sites |> List.map (fun s -> Option.fold admitted s s.Admitted), records, inside, deployment)
 
     member _.Cluster = cluster
     member _.Sites = sites

@@ -32,13 +32,6 @@ let rec internal root (program: Program) role =
     | Some { Parent = Some p } -> root program p
     | _ -> role
 
-/// Whether the first role is the second or below it.
-let rec internal isBelow (program: Program) role other =
-    role = other
-    || (match program.Roles |> List.tryFind (fun r -> r.Name = role) with
-        | Some { Parent = Some p } -> isBelow program p other
-        | _ -> false)
-
 /// The roots of the roles of which an expression speaks, through FUNCTIONs too.
 let private rootsOf (program: Program) (e: Expr) : Set<string> =
     Constants.needs program e |> snd |> Set.map (root program)
@@ -108,20 +101,7 @@ type internal Names(program: Program, deployment: Deployment) =
 
 /// The members of each role when so many are added to each.
 let internal members (program: Program) (deployment: Deployment) (names: Names) (added: Map<string, int>) =
-    let own (r: Role) =
-        (deployment.Atoms
-         |> List.filter (fun a -> a.Role = Some r.Name)
-         |> List.map _.Name)
-        @ names.Of(r, Map.tryFind r.Name added |> Option.defaultValue 0)
-
-    let byRole = program.Roles |> List.map (fun r -> r.Name, own r)
-
-    program.Roles
-    |> List.map (fun r ->
-        r.Name,
-        byRole
-        |> List.filter (fun (other, _) -> isBelow program other r.Name)
-        |> List.collect snd)
+    Given.members program deployment.Atoms (fun r -> names.Of(r, Map.tryFind r.Name added |> Option.defaultValue 0))
 
 /// All ways to add `total` to so many roles, the first role's share largest first.
 let rec private shares (roles: string list) (total: int) : (string * int) list seq =
@@ -208,7 +188,7 @@ let find (program: Program) (deployment: Deployment) (sizes: Map<string, int>) :
                 let size =
                     named[r]
                     + (roles
-                       |> List.sumBy (fun other -> if isBelow program other r then added[other] else 0))
+                       |> List.sumBy (fun other -> if Given.isBelow program other r then added[other] else 0))
 
                 match Map.tryFind r sizes with
                 | Some wanted -> size = wanted

@@ -23,6 +23,8 @@ type Instance =
         Started: Start.Started
         /// None: SUBSET roles of which neither contains the other are disjoint
         Overlap: Overlap option
+        /// whether the roles that no ASSUME counts have as few members as possible
+        IsMinimal: bool
     }
 
 /// How many clusters are looked for.
@@ -65,7 +67,7 @@ let private prefixes (t: Type) (members: string list) : Expr list =
             |> expr t
     ]
 
-type private Finder(program: Program, deployment: Deployment, overlap: Overlap option) =
+type private Finder(program: Program, deployment: Deployment, overlap: Overlap option, isMinimal: bool) =
     let names = Cluster.Names(program, deployment)
     let root = Cluster.root program
 
@@ -138,7 +140,7 @@ type private Finder(program: Program, deployment: Deployment, overlap: Overlap o
 
             Cluster.members program deployment names (choice.Added.Add(top.Name, added))
             |> List.map (fun (role, members) ->
-                if o.Between |> List.exists (fun r -> Cluster.isBelow program r role) then
+                if o.Between |> List.exists (fun r -> Given.isBelow program r role) then
                     role, List.distinct (members @ shared)
                 else
                     role, members)
@@ -261,7 +263,9 @@ type private Finder(program: Program, deployment: Deployment, overlap: Overlap o
         let free =
             program.Roles
             |> List.filter (fun r -> not (counted.Contains r.Name))
-            |> List.map (fun r -> r.Name, 3)
+            |> List.map (fun r ->
+                let named = Assumptions.named program deployment.Atoms r.Name
+                r.Name, (if isMinimal then max 0 (1 - named.Length) else 3))
             |> Map.ofList
 
         let reachable =
@@ -289,13 +293,14 @@ type private Finder(program: Program, deployment: Deployment, overlap: Overlap o
                         Chosen = choice.Values
                         Started = started
                         Overlap = overlap
+                        IsMinimal = isMinimal
                     }))
-            |> Seq.truncate most
+            |> Seq.truncate (if isMinimal then mostAlike else most)
             |> List.ofSeq
 
 /// The overlaps to try: of each two SUBSET roles under one root, then of all of them. A principal runs one NODE at most.
 let private overlaps (program: Program) : Overlap list =
-    let isBelow = Cluster.isBelow program
+    let isBelow = Given.isBelow program
 
     let canShare (roles: string list) : bool =
         let nodes =
@@ -328,5 +333,9 @@ let private overlaps (program: Program) : Overlap list =
 
 /// Clusters at which every ASSUME is true, those without overlap and the smallest numbers first; none where none was found.
 let find (program: Program) (deployment: Deployment) : Instance list =
-    None :: List.map Some (overlaps program)
-    |> List.collect (fun overlap -> Finder(program, deployment, overlap).Found)
+    [
+        for overlap in None :: List.map Some (overlaps program) do
+            yield! Finder(program, deployment, overlap, false).Found
+
+        yield! Finder(program, deployment, None, true).Found
+    ]

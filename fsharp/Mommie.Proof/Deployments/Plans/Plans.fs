@@ -382,7 +382,7 @@ let plan
         let all = program.Roles |> List.filter (fun r -> List.contains name members[r.Name])
 
         all
-        |> List.tryFind (fun r -> all |> List.forall (fun other -> isBelow program r.Name other.Name))
+        |> List.tryFind (fun r -> all |> List.forall (fun other -> Given.isBelow program r.Name other.Name))
         |> Option.map (fun r -> running program r.Name r.Name)
 
     let named (who: Who list) =

@@ -86,14 +86,21 @@ let fixedSizes (program: Program) (evaluator: Evaluator) : Size list =
 
 /// The principals that the deployment names of a role, those of roles below it included.
 let named (program: Program) (atoms: Atom list) (role: string) : Atom list =
-    let rec isBelow (r: string) =
-        r = role
-        || program.Roles
-           |> List.tryFind (fun x -> x.Name = r)
-           |> Option.bind _.Parent
-           |> Option.exists (fun p -> p <> r && isBelow p)
+    atoms
+    |> List.filter (fun a -> a.Role |> Option.exists (fun own -> Given.isBelow program own role))
 
-    atoms |> List.filter (fun a -> a.Role |> Option.exists isBelow)
+/// The expression with the role sizes that ASSUME fixes as literals.
+let withFixedSizes (program: Program) (evaluator: Evaluator) : M.Expr -> M.Expr =
+    let sizes =
+        Map [ for size in fixedSizes program evaluator -> size.Role, size.Count ]
+
+    let literal (e: M.Expr) : M.Expr =
+        match e.Node with
+        | BuiltinCall(Builtin.Count, [ { Node = RoleSet role } ]) when sizes.ContainsKey role ->
+            { e with Node = IntLiteral sizes[role] }
+        | _ -> e
+
+    Editing.expr { Editing.keep with Expr = literal }
 
 /// How many of each role are named, where the program says how many there are: too many are an error, too few are remarked upon.
 let sizes (program: Program) (atoms: Atom list) (bindings: Binding list) (evaluator: Evaluator) : Diagnostic list =

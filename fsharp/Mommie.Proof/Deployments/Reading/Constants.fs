@@ -79,15 +79,6 @@ let internal needs (program: Program) (e: M.Expr) : Set<string> * Set<string> =
     visit e
     Set.ofSeq constants, Set.ofSeq roles
 
-/// The members of each role among the principals named so far.
-let private members (scope: Scope) (program: Program) =
-    program.Roles
-    |> List.map (fun r ->
-        r.Name,
-        scope.Atoms
-        |> List.filter (fun a -> a.Role.IsSome && scope.IsSubRole(a.Role, Some r.Name))
-        |> List.map _.Name)
-
 /// What obligations read of a value.
 let private value (t: Type) (v: Mommie.Core.Semantics.Value.Value) : Value =
     match t with
@@ -138,7 +129,7 @@ let internal constants (scope: Scope) (program: Program) (entries: Entry list) :
 
     let given () : Given.Given =
         {
-            Members = members scope program
+            Members = Given.members program scope.Atoms (fun _ -> [])
             Trusted = scope.Atoms |> List.filter _.Role.IsNone |> List.map _.Name
             Values =
                 named.All

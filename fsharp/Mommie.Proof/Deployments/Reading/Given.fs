@@ -25,6 +25,31 @@ type Given =
         Constants: (string * Expr) list
     }
 
+/// Whether the first role is the second or a SUBSET below it.
+let rec isBelow (program: Program) (role: string) (other: string) : bool =
+    role = other
+    || program.Roles
+       |> List.exists (fun r -> r.Name = role && r.Parent |> Option.exists (fun p -> isBelow program p other))
+
+/// The members of each role, in the order of ORDER: by the declaration of their most specific role, then the named ones as
+/// the deployment lists them, then the added ones. Proofs and plans both take their order from here.
+let members (program: Program) (atoms: D.Atom list) (added: Role -> string list) : (string * string list) list =
+    let own =
+        [
+            for r in program.Roles ->
+                r.Name,
+                (atoms |> List.filter (fun a -> a.Role = Some r.Name) |> List.map _.Name)
+                @ added r
+        ]
+
+    [
+        for r in program.Roles ->
+            r.Name,
+            own
+            |> List.filter (fun (role, _) -> isBelow program role r.Name)
+            |> List.collect snd
+    ]
+
 /// Without what is run or checked: neither has a part in the value of a constant or of an ASSUME.
 let private declarations (program: Program) : Program =
     { program with

@@ -237,7 +237,11 @@ let resolve
 
     let bound = Constants.constants scope program (entriesOf SectionKind.Constants)
     let bindings = bound.Bindings
-    problems.AddRange(Quorums.empty program bindings bound.Number)
+
+    problems.AddRange(
+        Quorums.empty program bindings (Assumptions.withFixedSizes program bound.Evaluator >> bound.Number)
+    )
+
     problems.AddRange(FaultBounds.negative program bindings bound.Number)
     problems.AddRange(Assumptions.broken program bindings bound.Evaluator)
     problems.AddRange(Assumptions.sizes program scope.Atoms bindings bound.Evaluator)

@@ -33,6 +33,8 @@ type SlotSymbol =
         /// whether its values are certainly members of roles: nobody TRUSTED is among them
         IsOfRoles: bool
         IsPredicate: bool
+        /// its expression, if the issuer and the constants decide its value
+        Fixed: Expr option
         /// how the program writes it, for comments
         Text: string
     }
@@ -69,6 +71,10 @@ type Site =
         Until: SetShape option
         /// the symbols of `Until` that no slot needs
         UntilSymbols: SlotSymbol list
+        /// whether only the case is meant in which the issuer is the sole verifier
+        IsSelfVerified: bool
+        /// the site as receivers can test it (INTAKE), if that admits more principals than its slots do
+        AtIntake: Site option
         Span: Span
     }
 
@@ -115,7 +121,7 @@ let private roleOf (t: Type) =
     | _ -> None
 
 /// Translates the slots of one PUBLISH. Symbols are handed out in the order of first use.
-type private Slots(names: Map<string, bool>) =
+type private Slots(program: Program, names: Map<string, bool>) =
     let known = ResizeArray<Expr * SlotSymbol>()
 
     let symbolFor (e: Expr) isPredicate =
@@ -144,6 +150,7 @@ type private Slots(names: Map<string, bool>) =
                     Role = roleOf e.Type
                     IsOfRoles = Publications.isOfRoles names e
                     IsPredicate = isPredicate
+                    Fixed = Some e |> Option.filter (Publications.isFixed program)
                     Text = text
                 }
 
@@ -161,7 +168,7 @@ type private Slots(names: Map<string, bool>) =
     member this.Set(e: Expr) : SetShape =
         match e.Type, e.Node with
         | _, NoOneSet -> NoPrincipal
-        | _, AnyoneSet -> EveryPrincipal
+        | _ when Intake.mayBeAnyone e -> EveryPrincipal
         | _, RoleSet r -> RoleMembers r
         | _, SetLiteral es ->
             es
@@ -193,9 +200,9 @@ type private Slots(names: Map<string, bool>) =
                 }
             ]
 
-let private site (program: Program) (publication: Publications.Publication) =
+let private withSlots (program: Program) (publication: Publications.Publication) : Site =
     let p = publication.Publish
-    let slots = Slots publication.Names
+    let slots = Slots(program, publication.Names)
     let verifiers = slots.Set p.Verifiers
     let auditors = slots.Set p.Auditors
     let citing = p.Citing |> List.collect slots.Citations
@@ -224,8 +231,40 @@ let private site (program: Program) (publication: Publications.Publication) =
         Citing = citing
         Until = until
         UntilSymbols = List.skip (List.length symbols) slots.Symbols
+        IsSelfVerified = false
+        AtIntake = None
         Span = p.Span
     }
+
+let private site (program: Program) (publication: Publications.Publication) : Site =
+    let widened (name: string) (slot: Expr) : Expr =
+        Intake.bound program publication slot
+        |> Option.defaultValue (Mommie.Core.Model.Editing.make (TSet TPrincipal) (Local name))
+
+    let p = publication.Publish
+
+    let atIntake () : Site =
+        withSlots
+            program
+            { publication with
+                Names = Map.empty
+                Publish =
+                    { p with
+                        Verifiers = widened "any-verifiers" p.Verifiers
+                        Auditors = widened "any-auditors" p.Auditors
+                    }
+            }
+
+    { withSlots program publication with
+        AtIntake =
+            if Intake.isTight program publication then
+                None
+            else
+                Some(atIntake ())
+    }
+
+/// The site for claims about what receivers can be made to accept.
+let atIntake (site: Site) : Site = defaultArg site.AtIntake site
 
 let private known = ConditionalWeakTable<Program, Site list>()
 

@@ -3670,7 +3670,7 @@
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.a () Bool) ; a is honest
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.shown () Bool) ; the statement names a verifier other than the issuer
 (declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
 (declare-fun line.authentication.1 () Bool) ; Write: W -> S : GROUP-HMAC-SHA256
 (declare-fun unforgeable.GROUP-HMAC-SHA256 () Bool) ; tokens of GROUP-HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
@@ -3693,7 +3693,7 @@
 (assert (=> honest.i (not (corrupt i))))
 (assert (=> honest.a (not (corrupt a))))
 (assert (=> applies (authentication.1 i w t)))
-(assert (=> given.shown (and (role.Server w) (not (= w i)))))
+(assert (=> given.shown (not (= w i))))
 (assert (=> given.intended (in a A)))
 (assert (=> unforgeable.GROUP-HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
 (assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
@@ -3757,7 +3757,7 @@
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.a () Bool) ; a is honest
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.shown () Bool) ; the statement names a verifier other than the issuer
 (declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
 (declare-fun line.authentication.1 () Bool) ; Write: W -> S : GROUP-HMAC-SHA256
 (declare-fun unforgeable.GROUP-HMAC-SHA256 () Bool) ; tokens of GROUP-HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
@@ -3780,7 +3780,7 @@
 (assert (=> honest.i (not (corrupt i))))
 (assert (=> honest.a (not (corrupt a))))
 (assert (=> applies (authentication.1 i w t)))
-(assert (=> given.shown (and (role.Server w) (not (= w i)))))
+(assert (=> given.shown (not (= w i))))
 (assert (=> given.intended (in a A)))
 (assert (=> unforgeable.GROUP-HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
 (assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))

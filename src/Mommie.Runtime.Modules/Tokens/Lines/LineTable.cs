@@ -21,6 +21,7 @@ internal sealed class LineTable
 
     private readonly Line[] authentication;
     private readonly Line[] nonRepudiation;
+    private readonly Line[] channels;
     private readonly int[] programs;
     private readonly Dictionary<(bool, int, int, int), Line?> first = [];
     private readonly Dictionary<(int, int), Line?[]> anyone = [];
@@ -34,6 +35,7 @@ internal sealed class LineTable
         var schemes = new List<Scheme>();
         authentication = [.. plan.Authentication.Select(Read)];
         nonRepudiation = [.. plan.NonRepudiation.Select(Read)];
+        channels = [.. plan.Channels.Select(c => new Line(null, Members(c.From, false), Members(c.To, false), []))];
         programs = [.. Enumerable.Range(0, principals.Count).Where(p => plan.Principals[p].Role is not null)];
         Schemes = schemes;
 
@@ -111,6 +113,12 @@ internal sealed class LineTable
     /// <param name="auditor">The auditor.</param>
     /// <returns>The line; null where there is none.</returns>
     public Line? NonRepudiation(int recordType, int issuer, int auditor) => First(false, recordType, issuer, auditor);
+
+    /// <summary>Whether the deployment declares a channel from one principal to another.</summary>
+    /// <param name="from">The sender.</param>
+    /// <param name="to">The receiver.</param>
+    /// <returns>Whether it does.</returns>
+    public bool HasChannel(int from, int to) => Find(channels, 0, from, to) is not null;
 
     /// <summary>The lines by which evidence is made for all principals of the program.</summary>
     /// <param name="recordType">The record type.</param>

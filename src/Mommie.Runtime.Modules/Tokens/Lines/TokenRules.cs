@@ -107,11 +107,14 @@ internal sealed class TokenRules(LineTable lines)
     /// has checked itself, or no line asks for more than what it accepted by.
     /// </summary>
     /// <param name="text">The statement.</param>
+    /// <param name="verifier">The verifier.</param>
     /// <param name="verified">The schemes of the tokens that it has checked.</param>
     /// <param name="byChannel">Whether the issuer itself sent the statement over an authenticated channel.</param>
     /// <returns>Whether it may.</returns>
-    public bool IsAuditable(in StatementText text, List<int> verified, bool byChannel)
+    public bool IsAuditable(in StatementText text, int verifier, List<int> verified, bool byChannel)
     {
+        // Plain asks for the channel only if one is declared.
+        var isPlainMet = byChannel || !lines.HasChannel(text.Issuer, verifier);
         FindEvidence(text);
         foreach (var line in evidence)
         {
@@ -127,7 +130,7 @@ internal sealed class TokenRules(LineTable lines)
         {
             foreach (var scheme in line.Schemes)
             {
-                if (scheme == Scheme.Channel ? byChannel : verified.Contains(scheme))
+                if (scheme == Scheme.Channel ? isPlainMet : verified.Contains(scheme))
                 {
                     return true;
                 }
