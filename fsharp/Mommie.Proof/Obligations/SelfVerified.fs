@@ -50,18 +50,17 @@ let soundness (ctx: Context) (site: Site) : Obligation list =
         [ Bind.bind; Keys.keys; Authenticity.auditSound ]
         |> List.collect (fun ask -> ask ctx (selfVerified site))
         |> List.filter (fun o -> o.Line |> Option.exists (fun line -> line.Kind = LineKind.NonRepudiation))
-        |> List.map marked
         |> List.map (fun o ->
             let isAttested (line: Line, uses: Use list) : bool =
                 line.Ordinal = o.Line.Value.Ordinal && not (List.forall Keys.isBasic uses)
 
             if List.exists isAttested ctx.Deployment.NonRepudiation then
-                { o with
+                { marked o with
                     Unsupported =
                         Some "not yet supported: attested evidence for a statement that only its issuer verifies"
                 }
             else
-                o)
+                marked o)
 
 let private convinced: Formula = flag "convinced"
 

@@ -24,7 +24,11 @@ let private codes (w: World) : Set<string> =
         |> List.filter (fun (_, refutes) -> liars |> List.exists (refutes admitted tokens))
         |> List.map fst
 
-    Set.ofList (Delivery.judge w @ Stages.judge w @ Counting.judge admitted @ forged)
+    let unsound =
+        Delivery.judge admitted
+        |> List.filter (fun code -> code = "BIND" || code = "TRUST")
+
+    Set.ofList (Delivery.judge w @ Stages.judge w @ Counting.judge admitted @ unsound @ forged)
 
 /// The worlds that a deployment can be in. Where lines rest on the word of a set, it is that of some honest member, whichever
 /// that is: each in turn.
