@@ -280,6 +280,15 @@ let private others: Test list =
             plainModel
         |> violates "the RETIRE check tries each result of a PURE EXTERN that only a CITING calls" "retired"
 
+        test "a printed membership filter does not become a generator" {
+            let typed =
+                program "" "" "VAR Int k <- 0; TRANSITION Go @@{ hit <- { x | x IN { 1 }, (k IN { 2 }) } != {}; @@}" ""
+                |> Programs.typed
+                |> Result.defaultWith failtest
+
+            Expect.isOk (Programs.typed (Source.print typed)) "the printed program"
+        }
+
         test "TLA+ binds the record of a quorum whose field test names it" {
             let text =
                 program

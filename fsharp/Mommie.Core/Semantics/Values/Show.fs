@@ -87,6 +87,8 @@ and private at (program: Program) (level: int) (e: Expr) : string =
         |> List.map (fun q ->
             match q with
             | Generate g -> generators [ g ]
+            // Without parentheses, `x IN S` would be a generator.
+            | Condition({ Node = Binary(BinaryOp.In, _, _) } as e) -> "(" + show e + ")"
             | Condition e -> show e
             | FromKnown p -> "KNOWN " + pattern program p
             | FromPublished p -> "PUBLISHED " + inProperty program p)
