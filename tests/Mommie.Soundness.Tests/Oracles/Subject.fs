@@ -4,6 +4,7 @@ module internal Mommie.Soundness.Tests.Oracles.Subject
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Checking.Result
+open Mommie.Testing.Random
 open Mommie.Soundness.Tests
 open Mommie.Soundness.Tests.Exploration
 

@@ -1,5 +1,5 @@
 /// Which pairs of construct and position a check of a program has evaluated.
-module internal Mommie.Soundness.Tests.Coverage
+module Mommie.Testing.Random.Coverage
 
 open System.Collections.Generic
 open Mommie.Core.Model
