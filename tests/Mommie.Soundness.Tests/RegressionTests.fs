@@ -280,6 +280,18 @@ let private others: Test list =
             plainModel
         |> violates "the RETIRE check tries each result of a PURE EXTERN that only a CITING calls" "retired"
 
+        let dividing (lies: string) : string =
+            program
+                "FAULTS { S BYZANTINE; } RECORD Y { Int a; }"
+                ""
+                "TRANSITION Go WHEN [p S == 1, ME, NOONE] Y {{ a == 1 / COUNT(S MINUS { p }); }} @@{ hit <- TRUE; @@}"
+                (neverHit $"S = {{ s1 }}; FAULTY = {{ s1 }}; INT 0 .. 1; LIES Y y {{{{ WHERE {lies}; }}}}")
+
+        dividing "y.a > 1"
+        |> holds "a field that depends on the issuer is not evaluated if LIES allows no lie"
+
+        dividing "y.a > 0" |> violates "it is evaluated if LIES allows one" "zero"
+
         test "a printed membership filter does not become a generator" {
             let typed =
                 program "" "" "VAR Int k <- 0; TRANSITION Go @@{ hit <- { x | x IN { 1 }, (k IN { 2 }) } != {}; @@}" ""

@@ -122,6 +122,19 @@ type Lies(request: Request, conditions: Conditions) =
             |> Array.filter (fun e -> Walk.fieldsRead b.Name e.Expression = 0L)
         | None -> conditions.PerCandidate
 
+    // A value that depends on the issuer is needed only if the issuer has a statement, which LIES may rule out.
+    let valueFor (ctx: Context) (liar: Value) (sought: struct (int * Value)[]) (code: Code) : Value =
+        let hasLie () : bool =
+            let anything = Lying.compile request.Compiler request.Scope None [] [] [] []
+
+            ctx.Liar.Published(ctx.State, record, withFields sought).Length > 0
+            || Lying.search ctx record anything liar sought 0L (fun _ -> true)
+
+        try
+            code ctx
+        with NoValue _ when not (hasLie ()) ->
+            absent
+
     // One lie: as it can be held, where the use is kept; otherwise how it is held says nothing.
     let told (ctx: Context) (liar: Value) (said: Value) (wanted: Value) (next: Candidate -> bool) : bool =
         let candidate mine auditors =
@@ -179,7 +192,8 @@ type Lies(request: Request, conditions: Conditions) =
 
         let own =
             Array.append
-                (byIssuer |> Array.map (fun e -> struct (e.Field, e.Value ctx)))
+                (byIssuer
+                 |> Array.map (fun e -> struct (e.Field, valueFor ctx liar wanted.Fields e.Value)))
                 (conditions.Same
                  |> Array.map (fun (struct (i, m)) -> struct (i, lookup (m ctx) liar)))
 
@@ -193,11 +207,12 @@ type Lies(request: Request, conditions: Conditions) =
                 if request.Pattern.Binder.IsNone && wanted.Whole.IsEmpty then
                     conditions.WholePerCandidate
                     |> List.truncate 1
-                    |> List.map (fun code -> code ctx)
+                    |> List.map (valueFor ctx liar wanted.Fields)
                 else
                     wanted.Whole
 
             match whole with
+            | v :: _ when isAbsent v -> false
             | v :: _ ->
                 sought.Fits v
                 && (ctx.Liar.Invents(state, record, v)
