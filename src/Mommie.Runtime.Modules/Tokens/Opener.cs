@@ -184,9 +184,9 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
         issuer = text.Issuer;
         return issuer == parts.Me ? "it has this node itself as its issuer"
             : text.Verifiers.Contains(parts.Me) ? Verify(text, list, issuer == channel)
-            : parts.Rules.IsAttester(text, parts.Me) && !text.IsAuditor(parts.Me)
-                ? Witness(text, list, issuer == channel)
-            : Audit(text, list, issuer);
+            : !parts.Rules.IsAttester(text, parts.Me) ? Audit(text, list, issuer)
+            : text.IsAuditor(parts.Me) ? AttestAndAudit(text, list, issuer == channel)
+            : Witness(text, list, issuer == channel);
     }
 
     // What the last statement cites; it comes to stand before it.
@@ -296,6 +296,13 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
         }
 
         return refusal;
+    }
+
+    // The evidence may be this node's own attestation, so it must attest before it can be convinced.
+    private string? AttestAndAudit(in StatementText text, in TokenList list, bool byChannel)
+    {
+        Accept(text, list, byChannel);
+        return Audit(text, list, text.Issuer);
     }
 
     // By the line from the issuer alone.
