@@ -16,6 +16,18 @@ open Mommie.Proof.Results
 let private atIntake (ask: Context -> Sites.Site -> Obligation list) (ctx: Context) : Sites.Site -> Obligation list =
     Sites.atIntake >> ask ctx
 
+/// By AUTHENTIC, an honest node accepts only what an honest issuer has published. A Byzantine one can send all that INTAKE admits.
+let private asIssued
+    (ask: Context -> Sites.Site -> Obligation list)
+    (ctx: Context)
+    (site: Sites.Site)
+    : Obligation list =
+    let mayLie =
+        lyingRoles ctx
+        |> List.exists (fun role -> root ctx.Program role = root ctx.Program site.Role)
+
+    ask ctx (if mayLie then Sites.atIntake site else site)
+
 /// What asks which codes of a site, in the order in which they are told.
 let questions: (Code list * (Context -> Sites.Site -> Obligation list)) list =
     [
@@ -28,7 +40,7 @@ let questions: (Code list * (Context -> Sites.Site -> Obligation list)) list =
         [ Code.Verify; Code.Authentic ], Members.believed
         [ Code.Authentic ], atIntake Authenticity.authentic
         [ Code.AuditSound ], atIntake Authenticity.auditSound
-        [ Code.AuditTransfer ], atIntake Transfer.auditTransfer
+        [ Code.AuditTransfer ], asIssued Transfer.auditTransfer
         [ Code.Bind; Code.Keys; Code.AuditSound ], atIntake SelfVerified.soundness
         [ Code.AuditTransfer ], SelfVerified.transfer
         [ Code.Reference ], References.reference

@@ -13,7 +13,8 @@ let rec private subsets k xs =
     | k, x :: rest -> (subsets (k - 1) rest |> List.map (fun s -> x :: s)) @ subsets k rest
 
 let private codes (w: World) : Set<string> =
-    let admitted = w.AtIntake()
+    let admitted = w.AtIntake(fun _ -> true)
+    let issued = w.AtIntake(fun site -> List.exists w.Lies (w.OfRole site.Role))
     let tokens = Tokens admitted
 
     // No attack needs more than two liars.
@@ -21,7 +22,9 @@ let private codes (w: World) : Set<string> =
 
     let forged =
         Forgery.questions
-        |> List.filter (fun (_, refutes) -> liars |> List.exists (refutes admitted tokens))
+        |> List.filter (fun (code, refutes) ->
+            let world = if code = "AUDIT-TRANSFER" then issued else admitted
+            liars |> List.exists (refutes world tokens))
         |> List.map fst
 
     let unsound =

@@ -131,8 +131,11 @@ type World
         { s with Slots = slots }
 
     /// The world as receivers see it, who cannot read an issuer's variables.
-    member _.AtIntake() : World =
-        World(cluster, sites |> List.map (fun s -> Option.fold admitted s s.Admitted), records, inside, deployment)
+    member _.AtIntake(applies: Site -> bool) : World =
+        let widened (s: Site) : Site =
+            if applies s then Option.fold admitted s s.Admitted else s
+
+        World(cluster, List.map widened sites, records, inside, deployment)
 
     member _.Cluster = cluster
     member _.Sites = sites
