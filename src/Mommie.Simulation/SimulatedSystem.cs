@@ -16,6 +16,8 @@ public sealed class SimulatedSystem
     private readonly Type judge;
     private readonly Lazy<IReadOnlyList<Statement>> rehearsed;
     private readonly Lazy<IReadOnlyList<WireStatement>> sayings;
+    private readonly Lazy<IReadOnlyList<IReadOnlyList<byte[]>>> records;
+    private readonly Dictionary<(Principal, Principal), WireStatement?> carriers = [];
 
     /// <summary>Puts a system together, with new keys.</summary>
     /// <param name="program">The program, generated for the simulator.</param>
@@ -40,8 +42,11 @@ public sealed class SimulatedSystem
         };
         Callers = callers;
         Keys = KeySet.Simulate(plan);
+        var generated = program.GetType();
         judge =
-            program.GetType().Assembly.GetTypes().FirstOrDefault(t => t.IsSubclassOf(typeof(Judge)))
+            generated
+                .Assembly.GetTypes()
+                .FirstOrDefault(t => t.Namespace == generated.Namespace && t.IsSubclassOf(typeof(Judge)))
             ?? throw new SettingException($"{program.Name} was not generated for the simulator");
         Setting = SettingOf(default, null);
         Asked = asked;
@@ -53,6 +58,7 @@ public sealed class SimulatedSystem
 
         rehearsed = new(() => Rehearsal.Of(this));
         sayings = new(() => Rehearsal.Sayings(this));
+        records = new(() => Rehearsal.Records(this));
     }
 
     /// <summary>Whether honest nodes keep logs, fail and start again; null where they do in one run of four.</summary>
@@ -156,6 +162,30 @@ public sealed class SimulatedSystem
         Sayings.FirstOrDefault(s => RoleOf(s.Issuer) == RoleOf(issuer) && s.Verifiers.Contains(verifier)) is { } like
             ? new(issuer, like.Verifiers, Auditors.NoOne, like.RecordType, like.Record)
             : null;
+
+    /// <summary>
+    /// A statement that can carry a citation from one principal to another, whether or not the program sends any; null if the
+    /// deployment has no line between them.
+    /// </summary>
+    internal WireStatement? CarrierOf(Principal issuer, Principal verifier)
+    {
+        if (!carriers.TryGetValue((issuer, verifier), out var carrier))
+        {
+            carriers[(issuer, verifier)] = carrier = Enumerable
+                .Range(0, Program.RecordTypes.Count)
+                .SelectMany(type =>
+                    RecordsOf(type)
+                        .Take(1)
+                        .Select(r => new WireStatement(issuer, ValueSet.Of(verifier), Auditors.NoOne, type, r))
+                )
+                .FirstOrDefault(s => IsCovered(s, verifier));
+        }
+
+        return carrier;
+    }
+
+    /// <summary>Encoded records of a type: the simplest one, and those of the rehearsals.</summary>
+    internal IReadOnlyList<byte[]> RecordsOf(int type) => records.Value[type];
 
     /// <summary>Whether the program has a role say such records to another: what it never says has to convince nobody.</summary>
     internal bool IsSaid(WireStatement statement, Principal verifier) =>

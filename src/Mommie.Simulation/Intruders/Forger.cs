@@ -85,16 +85,25 @@ internal sealed class Forger : IDisposable
     }
 
     /// <summary>What the liar says to a receiver so that it takes a statement for said; null where nobody asks the liar.</summary>
-    internal byte[]? Attest(WireStatement statement, Principal receiver)
+    internal byte[]? Attest(WireStatement statement, Principal receiver) =>
+        AttestationsOf(statement, receiver).Find(a => a.Issuer == Liar) is { } own ? Seal(own, [], receiver) : null;
+
+    /// <summary>What each attesting party would tell a receiver about a statement.</summary>
+    internal List<WireStatement> AttestationsOf(WireStatement statement, Principal receiver)
     {
         var text = parts.Read(statement);
-        return Liar is { } liar && parts.Rules.IsAttester(text, parts.Me)
-            ? Seal(
-                new(liar, ValueSet.Of(receiver), Auditors.NoOne, parts.Codec.Attestation, text.Whole.ToArray()),
-                [],
-                receiver
-            )
-            : null;
+        var attesters = parts.Rules.Attested(text).SelectMany(s => parts.Lines.Schemes[s].Attesters).Distinct().Order();
+        var whole = text.Whole.ToArray();
+        return
+        [
+            .. attesters.Select(party => new WireStatement(
+                parts.Codec.PrincipalOf(party),
+                ValueSet.Of(receiver),
+                Auditors.NoOne,
+                parts.Codec.Attestation,
+                whole
+            )),
+        ];
     }
 
     /// <inheritdoc/>
@@ -104,7 +113,8 @@ internal sealed class Forger : IDisposable
         parts.Dispose();
     }
 
-    private byte[] Seal(WireStatement statement, IReadOnlyList<WireStatement> citing, Principal receiver)
+    /// <summary>A message of the liar in its own name.</summary>
+    internal byte[] Seal(WireStatement statement, IReadOnlyList<WireStatement> citing, Principal receiver)
     {
         var message = new ArrayBufferWriter<byte>();
         sealer.Seal(statement, citing, parts.Codec.NumberOf(receiver), message);

@@ -12,6 +12,8 @@ namespace Mommie.Simulation;
 internal sealed class Intruder : IDisposable
 {
     private const int MostAttacks = 60;
+    private const int FinalAttacks = 64;
+    private const int FinalLies = 32;
     private const int Attempts = 8;
     private const int NoTokens = 2;
     private static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(0.2);
@@ -20,6 +22,7 @@ internal sealed class Intruder : IDisposable
     private readonly SimulatedSystem system;
     private readonly StatementWatch watch;
     private readonly StatementNames names;
+    private readonly Fabricator fabricator;
     private readonly Overheard overheard;
     private readonly Scheduler scheduler;
     private readonly Dice dice;
@@ -49,6 +52,7 @@ internal sealed class Intruder : IDisposable
             dice
         );
         names = new(system, judge);
+        fabricator = new(system, judge, dice);
         records = judge.Records;
         known = system.Sayings;
         targets = [.. seats.Where(s => !faults.Lying.Contains(s.Me))];
@@ -61,6 +65,68 @@ internal sealed class Intruder : IDisposable
 
     /// <inheritdoc/>
     public void Dispose() => forgers.ForEach(f => f.Dispose());
+
+    /// <summary>
+    /// Ends a run with a burst of made-up statements. They take no steps, and try what the attacks during the run cannot:
+    /// statements that no rehearsal has published.
+    /// </summary>
+    internal void Forge()
+    {
+        var issuers = targets.ConvertAll(t => t.Me);
+        var living = targets.FindAll(t => !t.Loop.IsStopped);
+        for (var i = 0; i < FinalAttacks && living.Count > 0 && watch.Violation is null; i++)
+        {
+            var (target, forger) = (dice.Of(living), dice.Of(forgers));
+            var isEvidence = dice.Next(2) == 0;
+            if (fabricator.For(issuers, target.Me, isEvidence) is not { } statement || watch.IsPublished(statement))
+            {
+                continue;
+            }
+
+            foreach (var attestation in forger.AttestationsOf(statement, target.Me))
+            {
+                if (Speaker(forger, target, attestation) is { } peer)
+                {
+                    Send(forger, target, peer, forger.Forge(attestation, target.Me));
+                }
+            }
+
+            if (isEvidence && forger.Liar is { } liar)
+            {
+                Show(forger, liar, target, statement, system.CarrierOf(liar, target.Me));
+            }
+            else
+            {
+                Invent(forger, target, statement);
+            }
+        }
+    }
+
+    /// <summary>Has Byzantine nodes issue made-up statements in their own names, which takes no steps either.</summary>
+    /// <returns>The statements that an honest node accepted, each with that node.</returns>
+    internal List<(WireStatement Statement, Principal Holder)> Issue()
+    {
+        var accepted = new List<(WireStatement, Principal)>();
+        for (var i = 0; i < FinalLies && targets.Count > 0; i++)
+        {
+            var (target, forger) = (dice.Of(targets), dice.Of(forgers));
+            if (
+                forger.Liar is { } liar
+                && !target.Loop.IsStopped
+                && target.Knows(liar)
+                && fabricator.For([liar], target.Me, isEvidence: false) is { } lie
+            )
+            {
+                Send(forger, target, target.PeerOf(liar), forger.Seal(lie, [], target.Me));
+                if (watch.HasBelieved(lie, target.Me))
+                {
+                    accepted.Add((lie, target.Me));
+                }
+            }
+        }
+
+        return accepted;
+    }
 
     private void Later()
     {
@@ -93,21 +159,19 @@ internal sealed class Intruder : IDisposable
                 Change(forger, target);
                 break;
             case 1 when forger.Liar is { } liar:
-                Show(forger, liar, target);
+                var evidence = Unsaid(s => s.Auditors.IsAnyone || s.Auditors.Members.Contains(target.Me));
+                Show(forger, liar, target, evidence, system.SayingOf(liar, target.Me));
                 break;
             default:
-                Invent(forger, target);
+                Invent(forger, target, Unsaid(s => s.Verifiers.Contains(target.Me)));
                 break;
         }
     }
 
     // Something that another could say, and has not said.
-    private void Invent(Forger forger, Seat target)
+    private void Invent(Forger forger, Seat target, WireStatement? statement)
     {
-        if (
-            Unsaid(s => s.Verifiers.Contains(target.Me)) is not { } statement
-            || Speaker(forger, target, statement) is not { } peer
-        )
+        if (statement is null || Speaker(forger, target, statement) is not { } peer)
         {
             return;
         }
@@ -127,13 +191,9 @@ internal sealed class Intruder : IDisposable
     }
 
     // The same, as evidence that a liar cites.
-    private void Show(Forger forger, Principal liar, Seat target)
+    private void Show(Forger forger, Principal liar, Seat target, WireStatement? statement, WireStatement? own)
     {
-        if (
-            Unsaid(s => s.Auditors.IsAnyone || s.Auditors.Members.Contains(target.Me)) is not { } statement
-            || system.SayingOf(liar, target.Me) is not { } own
-            || !target.Knows(liar)
-        )
+        if (statement is null || own is null || !target.Knows(liar))
         {
             return;
         }

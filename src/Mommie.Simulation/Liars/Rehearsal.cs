@@ -9,6 +9,7 @@ internal static class Rehearsal
     private const int Runs = 12;
     private const int Steps = 400;
     private const int MostOfAKind = 12;
+    private const int MaxSimplestLength = 256;
 
     /// <summary>Some statements of each kind: of each record type and role.</summary>
     internal static IReadOnlyList<Statement> Of(SimulatedSystem system)
@@ -38,4 +39,26 @@ internal static class Rehearsal
             select new WireStatement(statement.Issuer, statement.Verifiers, statement.Auditors, type, bytes),
         ];
     }
+
+    /// <summary>Encoded records by type: the simplest one, and those of the rehearsals.</summary>
+    internal static IReadOnlyList<IReadOnlyList<byte[]>> Records(SimulatedSystem system) =>
+        [
+            .. system
+                .NewJudge(system.NewContent())
+                .Records.Select(
+                    IReadOnlyList<byte[]> (text, type) =>
+                        [
+                            .. Simplest(text),
+                            .. system.Sayings.Where(s => s.RecordType == type).Select(s => s.Record.ToArray()),
+                        ]
+                ),
+        ];
+
+    // Zero bytes encode 0, FALSE, NIL, an empty collection and the first principal.
+    private static IEnumerable<byte[]> Simplest(RecordText text) =>
+        Enumerable
+            .Range(0, MaxSimplestLength)
+            .Select(n => new byte[n])
+            .Where(bytes => text.Show(bytes) is not null)
+            .Take(1);
 }

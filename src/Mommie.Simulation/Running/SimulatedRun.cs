@@ -190,6 +190,16 @@ internal sealed class SimulatedRun
         }
 
         IsStalled = Violation is null && IsFaultFree && Calls.Awaited.Any() && IsAtRest;
+        if (intruder is not null && Violation is null && system.LooksAtDeployment && !cancel.IsCancellationRequested)
+        {
+            intruder.Forge();
+            // Attestations would need further steps to arrive.
+            if (notaries.Values.All(notary => notary.Attestations is null))
+            {
+                ShowAround(Living(), intruder.Issue());
+            }
+        }
+
         intruder?.Dispose();
         foreach (var seat in seats.Where(s => !s.Loop.IsStopped))
         {
@@ -197,13 +207,16 @@ internal sealed class SimulatedRun
         }
     }
 
+    private HashSet<Principal> Living() =>
+        [.. seats.Where(s => !s.Loop.IsStopped && !Faults.Lying.Contains(s.Me)).Select(s => s.Me)];
+
     // The network is whole from now on, and nobody stops any more: what was published has to arrive.
     private void Settle(int most, CancellationToken cancel)
     {
         isSettling = true;
         troubles.End();
         outages.End();
-        var living = seats.Where(s => !s.Loop.IsStopped && !Faults.Lying.Contains(s.Me)).Select(s => s.Me).ToHashSet();
+        var living = Living();
         statements.StopPublishing();
         var (end, last) = (scheduler.Now + (rest * 3), Steps + MostStepsOfDelivery);
         while (
@@ -259,11 +272,11 @@ internal sealed class SimulatedRun
                     a != holder
                     && a != statement.Issuer
                     && (statement.Auditors.IsAnyone || statement.Auditors.Members.Contains(a))
-                    && !statements.HasBelieved(statement, a)
                 )
             )
             {
-                if (system.SayingOf(holder, auditor) is { } own && seats.Find(s => s.Me == auditor) is { } seat)
+                var own = system.SayingOf(holder, auditor) ?? system.CarrierOf(holder, auditor);
+                if (own is not null && seats.Find(s => s.Me == auditor) is { } seat)
                 {
                     notaries[holder].Show(own, statement, notaries[auditor], seat.Believes(holder));
                 }

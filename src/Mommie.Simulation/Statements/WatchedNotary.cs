@@ -79,6 +79,14 @@ internal sealed class WatchedNotary(
     /// <param name="isBelieved">Whether the other one takes what comes from this one for its.</param>
     internal void Show(WireStatement own, WireStatement statement, WatchedNotary auditor, bool isBelieved)
     {
+        // A carrier that is refused by itself says nothing about the evidence.
+        whole.Clear();
+        base.Seal(own, [], auditor.Me, whole);
+        if (auditor.Examine(whole.WrittenSpan, isBelieved ? me : null, []) is not null)
+        {
+            return;
+        }
+
         whole.Clear();
         base.Seal(own, [statement], auditor.Me, whole);
         convinced.Clear();
