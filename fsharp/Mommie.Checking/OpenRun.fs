@@ -546,7 +546,9 @@ type private Replayer(started: Started, recording: Recording) =
 
 /// Holds a trace of a real run against its program: what could fire next, were delays over, or the first step that the program does not have.
 /// `progress` takes the number of each step. `claim` says why a last state does not violate what the trace says.
+/// `observe` is the `Compiler.Observe` of the replay.
 let replay
+    (observe: Expr -> (Value -> unit) option)
     (program: Program)
     (model: Model)
     (recording: Recording)
@@ -558,7 +560,7 @@ let replay
     if not plan.Problems.IsEmpty then
         Error plan.Problems
     else
-        match start plan with
+        match startObserved observe plan with
         | Error problems -> Error problems
         | Ok started ->
             started.Compiler.OneLieForAll <- false

@@ -303,7 +303,8 @@ let replayToEnd
     match model with
     | Some model when unknown.IsEmpty && recording.Open ->
         guarded model (fun () ->
-            OpenRun.replay program model recording progress (fun started state -> claim started recording state None)
+            OpenRun.replay (fun _ -> None) program model recording progress (fun started state ->
+                claim started recording state None)
             |> Result.map (fun run ->
                 match run with
                 | Ok next -> Outcome.Accepted, next

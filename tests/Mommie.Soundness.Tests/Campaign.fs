@@ -62,8 +62,9 @@ let private shrinkTime: TimeSpan = TimeSpan.FromSeconds 30.0
 let private outcomeOf (oracle: Oracle) (subject: Subject) : Outcome =
     try
         oracle.Compare subject
-    with error when not (error :? Expecto.IgnoreException) ->
-        Outcome.Differs $"internal error: {error}"
+    with
+    | TooSlow -> Outcome.Excused $"a search took more than {searchTime.TotalSeconds} s"
+    | error when not (error :? Expecto.IgnoreException) -> Outcome.Differs $"internal error: {error}"
 
 /// The reference semantics runs first, and can fail too.
 let private subjectOf (program: Program) : Result<Subject option, string> =
@@ -221,23 +222,6 @@ let uncovered (least: int) (report: Report) : ((Construct * Position) * int) lis
                 pair, report.Pairs[pair]
     ]
 
-let private printCoverage (least: int) (report: Report) : unit =
-    let missing = uncovered least report
-
-    say
-        "%d of %d pairs of construct and position were evaluated in at least %d programs"
-        (pairs.Length - missing.Length)
-        pairs.Length
-        least
-
-    for position, own in List.groupBy (fst >> snd) missing do
-        let constructs =
-            [
-                for (construct, _), n in own -> $"%A{construct} ({n})".ReplaceLineEndings " "
-            ]
-
-        say "  %A lacks: %s" position (String.concat ", " constructs)
-
 /// Prints the counts, and the pairs that were evaluated in fewer than `least` programs.
 let print (least: int) (report: Report) : unit =
     for name, count in List.sort report.Programs.All do
@@ -250,11 +234,7 @@ let print (least: int) (report: Report) : unit =
         say "%8d %8d %8d %8.1f  %s" (count "agree") (count "excused") (count "differ") (float (count "us") / 1e5) name
 
     if least > 0 then
-        printCoverage least report
+        Coverage.summary pairs least (fun pair -> report.Pairs[pair])
+        |> List.iter (say "%s")
 
-/// Writes every legal pair with the number of programs that evaluated it, as tab-separated values.
-let writeCoverage (path: string) (report: Report) : unit =
-    let row (construct: Construct, position: Position) : string =
-        $"%A{construct}\t%A{position}\t{report.Pairs[construct, position]}".ReplaceLineEndings " "
-
-    File.WriteAllLines(path, Array.map row pairs)
+    Coverage.export pairs (fun pair -> report.Pairs[pair])

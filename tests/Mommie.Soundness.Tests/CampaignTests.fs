@@ -24,15 +24,15 @@ let private programsPerPair: int = 2_500
 
 let private agree (oracles: Subject.Oracle list) (workers: int) (size: int) : unit =
     let first, count = defaultArg chosen (1, size)
-    let least = count / programsPerPair
+
+    let least =
+        match Int32.TryParse(Environment.GetEnvironmentVariable "MOMMIE_PAIRS") with
+        | true, programs -> programs
+        | _ -> count / programsPerPair
+
     let report = Campaign.run oracles workers first count
     Campaign.topUp oracles (1_000_000 + 100 * first) least report
     Campaign.print least report
-
-    match Environment.GetEnvironmentVariable "MOMMIE_COVERAGE" with
-    | null
-    | "" -> ()
-    | path -> Campaign.writeCoverage path report
 
     Expect.isEmpty (String.concat "\n" (Seq.truncate 3 report.Findings)) "disagreements"
     Expect.isLessThan report.Programs["generated"] (10 + 2 * count) "most programs type-check and are small"

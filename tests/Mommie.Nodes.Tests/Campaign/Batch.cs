@@ -5,34 +5,49 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Mommie.Api;
 using Mommie.Cluster.Programs;
 using Mommie.Runtime.Nodes;
+using Mommie.Simulation;
 using SourceText = Mommie.Api.SourceText;
 
 namespace Mommie.Nodes.Tests.Campaign;
 
 /// <summary>What became of a program's C#. Exactly one property is set.</summary>
-/// <param name="Program">The loaded nodes and assertions.</param>
+/// <param name="Program">The loaded code.</param>
 /// <param name="Refusal">The code of the diagnostic with which an emitter refused the program.</param>
 /// <param name="Fault">An emitter's exception, or the C# compiler's first error.</param>
-internal sealed record Built(Generated? Program = null, string? Refusal = null, string? Fault = null);
+internal sealed record Built(NodeProgram? Program = null, string? Refusal = null, string? Fault = null);
 
-/// <summary>Compiles the nodes and the assertions of many programs into one assembly.</summary>
+/// <summary>Compiles the generated C# of many programs, which must have different names, into one assembly.</summary>
 internal static class Batch
 {
-    private static readonly MetadataReference[] References = SharedReferences.Get();
+    private static readonly MetadataReference[] References =
+    [
+        .. SharedReferences.Get(),
+        MetadataReference.CreateFromFile(typeof(Judge).Assembly.Location),
+    ];
 
     // Nullable analysis yields only warnings, and takes much of the compiler's time.
     private static readonly CSharpParseOptions Options = new CSharpParseOptions(
         documentationMode: DocumentationMode.None
     ).WithFeatures([new("run-nullable-analysis", "never")]);
 
-    /// <summary>The programs must have different names.</summary>
-    internal static Built[] Build(IReadOnlyList<Modelled> models)
+    /// <summary>Compiles nodes and assertions.</summary>
+    internal static Built[] Build(IEnumerable<Modelled> models) =>
+        Build(
+            [.. models.Select(m => (m.Tree.Name, m.Text))],
+            source => [NodeGenerator.GenerateWhole(source), AssertionEmitter.Emit(source, null)]
+        );
+
+    /// <summary>Compiles nodes for the simulator.</summary>
+    internal static Built[] BuildSimulated(IEnumerable<(string Name, string Text)> programs) =>
+        Build([.. programs], source => [NodeGenerator.GenerateSimulated(source)]);
+
+    private static Built[] Build(List<(string Name, string Text)> programs, Func<SourceText, EmitReport[]> emit)
     {
-        var built = new Built[models.Count];
+        var built = new Built[programs.Count];
         var sources = new Dictionary<int, List<SyntaxTree>>();
-        for (var i = 0; i < models.Count; i++)
+        for (var i = 0; i < programs.Count; i++)
         {
-            (var trees, built[i]) = Emit(models[i]);
+            (var trees, built[i]) = Emit(new("test.mommie", programs[i].Text), emit);
             if (trees is not null)
                 sources[i] = trees;
         }
@@ -40,24 +55,21 @@ internal static class Batch
         var assembly = Compile(sources, built);
         foreach (var i in sources.Keys)
         {
-            var name = models[i].Tree.Name;
-            var program = (NodeProgram)Activator.CreateInstance(assembly.GetType($"{name}.{name}Program")!)!;
-            built[i] = new(new Generated(program, models[i].Setting));
+            var name = programs[i].Name;
+            built[i] = new((NodeProgram)Activator.CreateInstance(assembly.GetType($"{name}.{name}Program")!)!);
         }
 
         return built;
     }
 
-    private static (List<SyntaxTree>? Trees, Built Outcome) Emit(Modelled model)
+    private static (List<SyntaxTree>? Trees, Built Outcome) Emit(SourceText source, Func<SourceText, EmitReport[]> emit)
     {
         try
         {
-            var source = new SourceText("test.mommie", model.Text);
-            var (nodes, assertions) = (NodeGenerator.GenerateWhole(source), AssertionEmitter.Emit(source, null));
-            var error = nodes
-                .Diagnostics.Concat(assertions.Diagnostics)
-                .FirstOrDefault(d => d.Severity == Severity.Error);
-            return error is null ? (Merge(nodes.Files, assertions.Files), new()) : (null, new(Refusal: error.Code));
+            var reports = emit(source);
+            return reports.SelectMany(r => r.Diagnostics).FirstOrDefault(d => d.Severity == Severity.Error) is { } error
+                ? (null, new(Refusal: error.Code))
+                : (Merge(reports[0].Files, reports.Skip(1).SelectMany(r => r.Files)), new());
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {

@@ -10,33 +10,31 @@ public sealed class CampaignTests
 {
     private const int BatchSize = 50;
 
-    // The test runner holds back Console.Error until a test ends.
-    private static readonly StreamWriter Progress = new(Console.OpenStandardError()) { AutoFlush = true };
+    /// <summary>The report names the pairs that were not evaluated in one of so many programs.</summary>
+    private const int ProgramsPerPair = 2_500;
 
-    private readonly SortedDictionary<string, int> counts = new(StringComparer.Ordinal);
+    private readonly Tally tally = new();
+    private readonly Dictionary<Tuple<Constructs.Construct, Constructs.Position>, int> evaluated = [];
 
     [Fact]
     public void Nodes_and_assertions_agree_with_the_reference_semantics()
     {
         var (first, size) = TestTier.Seeds ?? (1, TestTier.Size(40, 5_000));
-        var findings = new List<string>();
         var models = Enumerable.Range(first, 2 * size + 10).Select(seed => ModelOf(TextOf(seed))).OfType<Modelled>();
         foreach (var batch in models.Take(size).Chunk(BatchSize))
         {
-            findings.AddRange(Examine(batch, shrinks: size == 1));
+            Examine(batch, shrinks: size == 1);
             if (size > BatchSize * 2)
-                Progress.WriteLine(
-                    $"up to seed {SeedOf(batch[^1])}: {counts.GetValueOrDefault("programs")} of {size} programs"
-                );
+                Tally.Say($"up to seed {SeedOf(batch[^1])}: {tally["programs"]} of {size} programs");
         }
 
-        foreach (var (name, count) in counts)
-            Progress.WriteLine($"{count, 8}  {name}");
-        Assert.True(findings.Count == 0, $"{findings.Count} disagreements, such as {findings.FirstOrDefault()}");
+        ReportCoverage(size / ProgramsPerPair);
+        tally.Conclude();
         if (TestTier.Seeds is not null)
             return;
-        Assert.InRange(counts["programs"], size * 9 / 10, size);
-        Assert.InRange(counts["mutants that assertions reject"], size, int.MaxValue);
+        Assert.InRange(tally["programs"], size * 9 / 10, size);
+        Assert.InRange(tally["mutants that assertions reject"], size, int.MaxValue);
+        Assert.InRange(Coverage.nodePairs.Count(evaluated.ContainsKey), TestTier.Size(400, 1_700), int.MaxValue);
     }
 
     private static string TextOf(int seed) => $"PROGRAM T{seed}" + Programs.generate(seed)["PROGRAM T".Length..];
@@ -54,28 +52,42 @@ public sealed class CampaignTests
 
     private static string SeedOf(Modelled model) => model.Tree.Name[1..];
 
-    private IEnumerable<string> Examine(Modelled[] batch, bool shrinks)
+    private void Examine(Modelled[] batch, bool shrinks)
     {
         foreach (var (model, built) in batch.Zip(Batch.Build(batch)))
         {
-            Count(built.Refusal is null ? "programs" : $"programs refused with {built.Refusal}");
-            if (Oracles.Compare(model, built, Count) is not { } difference)
-                continue;
-            var finding = $"seed {SeedOf(model)}: {difference.Split('\n')[0]}";
-            Progress.WriteLine(finding);
-            if (shrinks)
-                Progress.WriteLine(Shrunk(model, difference));
-            yield return finding;
+            tally.Count(built.Refusal is null ? "programs" : $"programs refused with {built.Refusal}");
+            var recorder = new Coverage.Recorder();
+            void Observe(Schedule run) => Coverage.observeReplay(recorder, model.Tree, run.Trace());
+            if (Oracles.Compare(model, built, tally.Count, Observe) is { } difference)
+            {
+                tally.Find($"seed {SeedOf(model)}: {difference}");
+                if (shrinks)
+                    Tally.Say(Shrunk(model, difference));
+            }
+
+            foreach (var pair in Coverage.pairsOf(recorder, model.Tree))
+                evaluated[pair] = evaluated.GetValueOrDefault(pair) + 1;
         }
     }
 
-    private string Shrunk(Modelled model, string difference)
+    private void ReportCoverage(int least)
+    {
+        var count = FuncConvert.FromFunc(
+            (Tuple<Constructs.Construct, Constructs.Position> pair) => evaluated.GetValueOrDefault(pair)
+        );
+        Coverage.export(Coverage.nodePairs, count);
+        if (least > 0)
+            Tally.Say(string.Join('\n', Coverage.summary(Coverage.nodePairs, least, count)));
+    }
+
+    private static string Shrunk(Modelled model, string difference)
     {
         static string Kind(string? text) =>
             string.Concat((text ?? "").TakeWhile(c => c != ':').Where(char.IsLetter).Take(11));
         string? DifferenceOf(Tree.Program tree) =>
             ModelOf(Source.print(tree)) is { } smaller
-                ? Oracles.Compare(smaller, Batch.Build([smaller])[0], Count)
+                ? Oracles.Compare(smaller, Batch.Build([smaller])[0], _ => { })
                 : null;
 
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(15));
@@ -86,6 +98,4 @@ public sealed class CampaignTests
         );
         return $"{Source.print(small)}\n{DifferenceOf(small)}";
     }
-
-    private void Count(string name) => counts[name] = counts.GetValueOrDefault(name) + 1;
 }

@@ -38,8 +38,7 @@ internal static class NodeOracle
             count($"runs excused: {excuse}");
         }
 
-        // The replay lists a transition as enabled only if it can make up the application's answers.
-        return model.Tree.Externs.Any(e => e.Result?.Value.IsTString == true) ? null : EarlyTimer(model, run);
+        return EarlyTimer(model, run);
     }
 
     /// <summary>The record types that a node retires.</summary>
@@ -98,12 +97,16 @@ internal static class NodeOracle
         {
             var enabled = run.Replay(demand.Key + 1).Enabled;
             foreach (var (index, step) in demand)
-                if (!enabled.Any(e => e.StartsWith($"{step.Node}: {step.Transition}(", StringComparison.Ordinal)))
+                // The replay omits a transition whose body fails with made-up EXTERN results, even just before it fires.
+                if (!IsAmong(enabled, step) && IsAmong(run.Replay(index).Enabled, step))
                     return $"fires early: {step.Transition} at step {index + 1} is disabled after step {demand.Key + 1}";
         }
 
         return null;
     }
+
+    private static bool IsAmong(IEnumerable<string> enabled, TraceStep step) =>
+        enabled.Any(e => e.StartsWith($"{step.Node}: {step.Transition}(", StringComparison.Ordinal));
 
     // The node's steps in the second before a firing, and the last one before that second.
     private static IEnumerable<int> Window(IReadOnlyList<TraceStep> steps, int firing)

@@ -10,16 +10,26 @@ internal static class Oracles
     private const int StepsPerRun = 40;
 
     /// <summary>The first disagreement, or null.</summary>
-    internal static string? Compare(Modelled model, Built built, Action<string> count)
+    /// <param name="model">The program.</param>
+    /// <param name="built">Its C#.</param>
+    /// <param name="count">Takes the name of each comparison and excuse.</param>
+    /// <param name="compared">Takes each run that was compared.</param>
+    internal static string? Compare(
+        Modelled model,
+        Built built,
+        Action<string> count,
+        Action<Schedule>? compared = null
+    )
     {
         try
         {
-            return built.Program is { } program
-                ? Enumerable
-                    .Range(0, RunsPerProgram)
-                    .Select(seed => Compare(model, program, seed, count))
-                    .FirstOrDefault(d => d != null)
-                : built.Fault;
+            if (built.Program is null)
+                return built.Fault;
+            var program = new Generated(built.Program, model.Setting);
+            return Enumerable
+                .Range(0, RunsPerProgram)
+                .Select(seed => Compare(model, program, seed, count, compared))
+                .FirstOrDefault(d => d != null);
         }
         catch (XunitException error)
         {
@@ -32,7 +42,13 @@ internal static class Oracles
     }
 
     // The first run takes no snapshots, and feeds the assertions.
-    private static string? Compare(Modelled model, Generated program, int seed, Action<string> count)
+    private static string? Compare(
+        Modelled model,
+        Generated program,
+        int seed,
+        Action<string> count,
+        Action<Schedule>? compared
+    )
     {
         var run =
             seed == 0
@@ -48,6 +64,8 @@ internal static class Oracles
         count(run.Stopped is null ? "runs" : "runs that a failed ASSERT or an evaluation error stops");
         if (NodeOracle.Compare(model, run, report, count) is { } difference)
             return $"{difference}\n{run.Describe()}";
+        if (report.Accepted)
+            compared?.Invoke(run);
         return run.KeepsKnowledge && report.Accepted ? new AssertionOracle(model, program, count).Compare(run) : null;
     }
 }

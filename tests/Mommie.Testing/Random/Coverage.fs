@@ -4,7 +4,9 @@ module Mommie.Testing.Random.Coverage
 open System.Collections.Generic
 open Mommie.Core.Model
 open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
+open Mommie.Checking
 open Mommie.Testing.Random.Constructs
 
 /// Records the expressions that are evaluated.
@@ -149,3 +151,49 @@ let pairsOf (recorder: Recorder) (program: Program) : (Construct * Position) seq
     at Position.Lies (model.Lies |> List.collect _.Conditions)
     at Position.ExternDefinition (model.Externs |> List.map _.Body)
     collector.Found
+
+/// Records what the reference semantics evaluates while it replays a trace of generated nodes.
+let observeReplay (recorder: Recorder) (program: Program) (trace: string) : unit =
+    match TraceFile.read "test.trace" trace with
+    | Ok recording ->
+        OpenRun.replay recorder.Observe program program.Models.Head recording ignore (fun _ _ -> None)
+        |> ignore
+    | Error diagnostics -> invalidArg (nameof trace) diagnostics.Head.Message
+
+/// The pairs that can occur in generated nodes.
+let nodePairs: (Construct * Position)[] =
+    let isInNode (construct: Construct, position: Position) : bool =
+        let isReachable =
+            position.IsFunction
+            || List.contains position patternParts
+            || ((rights position).Contains Right.Me && not position.IsNodeBound)
+
+        match construct with
+        | Construct.Expression form -> isReachable && permits (rights Position.Body) form
+        | _ -> isReachable
+
+    Array.filter isInNode pairs
+
+/// Lines that say which of the legal pairs were evaluated in fewer than `least` programs.
+let summary (legal: (Construct * Position)[]) (least: int) (count: Construct * Position -> int) : string list =
+    let missing = legal |> Array.filter (fun pair -> count pair < least)
+
+    [
+        $"{legal.Length - missing.Length} of {legal.Length} pairs of construct and position were evaluated in at least {least} programs"
+        for position, own in Array.groupBy snd missing do
+            let constructs =
+                own
+                |> Array.map (fun pair -> $"%A{fst pair} ({count pair})".ReplaceLineEndings " ")
+
+            $"""  %A{position} lacks: {String.concat ", " constructs}"""
+    ]
+
+/// If MOMMIE_COVERAGE names a file, writes the legal pairs with their numbers of programs to it, as tab-separated values.
+let export (legal: (Construct * Position)[]) (count: Construct * Position -> int) : unit =
+    let row (construct: Construct, position: Position) : string =
+        $"%A{construct}\t%A{position}\t{count (construct, position)}".ReplaceLineEndings " "
+
+    match System.Environment.GetEnvironmentVariable "MOMMIE_COVERAGE" with
+    | null
+    | "" -> ()
+    | path -> System.IO.File.WriteAllLines(path, Array.map row legal)

@@ -5,13 +5,26 @@ open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Testing.Random.Scope
 
-/// A program without its MODEL and properties, and a deployment for it.
-type Pair =
+/// A role of a `Case`.
+type RoleSize =
     {
+        Set: string
+        /// how many members the deployments name
+        Named: int
+        /// whether ASSUME allows further ones
+        IsOpen: bool
+    }
+
+/// A program without its MODEL and properties, and deployments for it.
+type Case =
+    {
+        Seed: int
+        Name: string
         Program: string
-        Deployment: string
-        /// the role sizes, for `--members`
-        Members: string
+        Deployments: string list
+        Roles: RoleSize list
+        /// whether runs publish every statement that a PUBLISH allows
+        PublishesEverything: bool
     }
 
 /// The principals with their most specific roles. Like the MODEL's, they include `a_1` and `b_1`.
@@ -78,64 +91,102 @@ let private sections (choices: Choices) (program: Program) (hasNotary: bool) : (
         "Channels", optional 40 (choices.Pick [ "A <-> B : TLS;"; "A <-> A : TLS;"; "* <-> * : TLS;"; "A -> B : VPN;" ])
         "Authentication",
         lines 2 (fun () -> mechanism choices)
-        @ optional 95 $"""* <-> * : {choices.Weighted [ 3, "HMAC-SHA256"; 1, "ED25519" ]};"""
+        @ optional 95 $"""* <-> * : {choices.Weighted [ 7, "HMAC-SHA256"; 2, "ED25519"; 1, "Plain" ]};"""
         "Non-repudiation",
         lines 1 (fun () -> mechanism choices)
         @ (if hasNotary then
                [ "A, B -> * : TTP(z);" ]
            else
-               optional 75 "* -> * : ED25519;")
+               optional 85 $"""* -> * : {if choices.Chance 75 then "ED25519" else mechanism choices};""")
         "Dissemination",
         optional 20 $"""{route choices program} : {choices.Pick [ "FLOOD"; "PULL"; "OPTIMISTIC(a_1) 50ms" ]};"""
         "Batching", optional 15 $"{route choices program} : 4 / 5ms;"
     ]
 
-/// The seed's pair for a program.
-let generate (program: Program) (seed: int) : Pair =
-    let choices = Choices seed
-    let named = principals choices program
+let private deployment
+    (choices: Choices)
+    (program: Program)
+    (named: (string * string) list)
+    (values: string list)
+    : string =
     let hasNotary = choices.Chance 10
 
-    let sizes =
+    [
+        "Principals",
+        [
+            for name, role in named |> List.sortBy (fun _ -> choices.Below 3) -> $"{name} : {role};"
+        ]
+        @ (if hasNotary then [ "z : TRUSTED;" ] else [])
+        "Constants", values
+        "Timeouts", [ for d in program.Durations -> $"{d} = 10s;" ]
+        yield! sections choices program hasNotary
+    ]
+    |> List.filter (snd >> List.isEmpty >> not)
+    |> List.map (fun (name, lines) -> $"""[{name}] {String.concat " " lines}""")
+    |> String.concat "\n"
+
+let private caseOf (seed: int) (count: int) (publishesEverything: bool) (program: Program) : Case =
+    let choices = Choices seed
+    let named = principals choices program
+    let values = constants program
+
+    let roles =
         [
             for r in program.Roles ->
-                r.Set,
-                named
-                |> List.filter (fun (_, role) -> role = r.Name || role = "Chief" && r.Name = "Alpha")
-                |> List.length
-        ]
-
-    let fixedSizes =
-        [ for set, size in sizes -> $"ASSUME COUNT({set}) == {size};" ]
-        |> List.filter (fun _ -> choices.Chance 60)
-
-    let all =
-        [
-            "Principals",
-            [ for name, role in named -> $"{name} : {role};" ]
-            @ (if hasNotary then [ "z : TRUSTED;" ] else [])
-            "Constants", constants program
-            "Timeouts", [ for d in program.Durations -> $"{d} = 200ms;" ]
-            yield! sections choices program hasNotary
+                {
+                    Set = r.Set
+                    Named =
+                        named
+                        |> List.filter (fun (_, role) -> role = r.Name || role = "Chief" && r.Name = "Alpha")
+                        |> List.length
+                    // With an open SUBSET role, a proof lets it include the named members of its parent, and no plan does.
+                    IsOpen = choices.Chance 30 && r.Parent.IsNone
+                }
         ]
 
     {
+        Seed = seed
+        Name = $"T{seed}"
         Program =
-            String.concat
-                "\n"
-                (Source.print
+            [
+                Source.print
                     { program with
+                        Name = $"T{seed}"
                         Models = []
                         Properties = []
                     }
-                 :: fixedSizes)
-        Deployment =
-            String.concat
-                "\n"
-                [
-                    for name, lines in all do
-                        if not lines.IsEmpty then
-                            $"""[{name}] {String.concat " " lines}"""
-                ]
-        Members = String.concat "," [ for set, size in sizes -> $"{set}={size}" ]
+                // An attack on a principal runs only if it has a node.
+                for role in program.Roles do
+                    if
+                        role.Parent.IsNone
+                        && program.Nodes |> List.forall (fun n -> n.Role <> role.Name)
+                    then
+                        $"NODE {role.Name} IN {role.Set} {{ }}"
+                for role in roles do
+                    if not role.IsOpen then
+                        $"ASSUME COUNT({role.Set}) == {role.Named};"
+            ]
+            |> String.concat "\n"
+        Deployments = List.init count (fun _ -> deployment choices program named values)
+        Roles = roles
+        PublishesEverything = publishesEverything
     }
+
+/// The seed's program with `count` deployments, unless it is ill-typed. Even seeds take it from `Publishers`.
+let generate (seed: int) (count: int) : Case option =
+    let publishesEverything = seed % 2 = 0
+
+    (if publishesEverything then
+         Publishers.generate seed
+     else
+         Programs.generate seed)
+    |> Programs.typed
+    |> Result.toOption
+    |> Option.map (caseOf seed count publishesEverything)
+
+/// The sizes of the roles by set name, with this many unnamed members where ASSUME allows them.
+let members (case: Case) (unnamed: int) : System.Collections.Generic.IReadOnlyDictionary<string, int> =
+    readOnlyDict
+        [
+            for role in case.Roles -> role.Set, role.Named + (if role.IsOpen then unnamed else 0)
+        ]

@@ -136,6 +136,16 @@ let temporal (outer: Scope) (inputs: string list) : string =
 
     $"""PROPERTY Live {String.concat " " assumptions} : FORALL {generators} : {formula scope (choices.Weighted [ 8, 1; 1, 2 ])}"""
 
+let private globalBound (scope: Scope) : string =
+    let text, inner = node (enter Position.GlobalBound scope)
+
+    let flag =
+        inner.Schema.Nodes
+        |> List.find (fun (r, _) -> TRole r = snd inner.Locals.Head)
+        |> snd
+
+    $"BOUND FORALL {text} : {root inner TBool 1} || !{fst inner.Locals.Head}.{fst (List.last flag)};"
+
 let private bounds (scope: Scope) : string list =
     let choices = scope.Choices
     let role, variables = choices.Pick scope.Schema.Nodes
@@ -150,14 +160,10 @@ let private bounds (scope: Scope) : string list =
         if choices.Awaits [ Position.NodeBound ] || choices.Chance 8 then
             $"BOUND {root atNode TBool 1} || !{fst (List.last variables)};"
         if choices.Awaits [ Position.GlobalBound ] || choices.Chance 15 then
-            let text, inner = node (enter Position.GlobalBound scope)
-
-            let flag =
-                inner.Schema.Nodes
-                |> List.find (fun (r, _) -> TRole r = snd inner.Locals.Head)
-                |> snd
-
-            $"BOUND FORALL {text} : {root inner TBool 1} || !{fst inner.Locals.Head}.{fst (List.last flag)};"
+            globalBound scope
+        // A BOUND reaches one goal, and some goals always come with another.
+        if choices.Awaits [ Position.GlobalBound ] then
+            globalBound scope
     ]
 
 /// The MODEL items that restrict the state space.

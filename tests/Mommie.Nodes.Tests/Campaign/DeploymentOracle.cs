@@ -1,0 +1,188 @@
+using Mommie.Api;
+using Mommie.Cluster;
+using Mommie.Core.Syntax;
+using Mommie.Proof;
+using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Nodes;
+using Mommie.Simulation;
+using Mommie.Testing.Random;
+using Xunit;
+using Deployments = Mommie.Testing.Random.Deployments;
+using Violation = Mommie.Simulation.Violation;
+
+namespace Mommie.Nodes.Tests.Campaign;
+
+/// <summary>
+/// Compares the prover's verdicts on a program's deployments with simulated attacks. A proved deployment must withstand
+/// them and deliver every honest statement; a refuted one must break.
+/// </summary>
+internal sealed class DeploymentOracle(
+    Deployments.Case one,
+    NodeProgram program,
+    Proof.Proof.Prover prover,
+    Tally tally
+)
+{
+    private const string File = "test.deploy";
+
+    /// <summary>How many runs a proved deployment must withstand.</summary>
+    private const int Runs = 30;
+
+    /// <summary>How many runs may pass before a refuted deployment breaks.</summary>
+    private const int MaxRuns = 300;
+
+    private const int StepsPerRun = 1_000;
+
+    /// <summary>The average work of a run, in steps and firings, beyond which the remaining runs are short.</summary>
+    private const int WorkPerRun = 100;
+
+    /// <summary>Every run ends with forgeries, however short it is.</summary>
+    private const int StepsPerShortRun = 2;
+
+    /// <summary>How many unnamed members to add to the open roles, in the order in which that is tried.</summary>
+    private static readonly int[] Unnamed = [1, 2, 0, 3];
+
+    private readonly Core.Model.Tree.Program typed = Programs.typed(one.Program).ResultValue;
+
+    /// <summary>A prover, which solves an obligation only once however often it recurs. Skips the test without a solver.</summary>
+    internal static Proof.Proof.Prover NewProver()
+    {
+        if (Solver.find(Solver.Choice.InProcess) is { IsError: true } missing)
+            Assert.Skip(missing.ErrorValue);
+        return new(Results.defaults);
+    }
+
+    /// <summary>A disagreement, or null.</summary>
+    internal string? Compare(string deployment)
+    {
+        try
+        {
+            var tree = Parser.parseDeployment(File, deployment).Item1!.Value;
+            Results.DeploymentResult proof;
+            using (tally.Time("proving"))
+                proof = prover.Judge(typed, File, tree);
+            var error = proof.Diagnostics.FirstOrDefault(Core.Text.DiagnosticModule.isError);
+            if (error is not null || SystemOf(tree, Unnamed[0]) is not { } system)
+            {
+                tally.Count($"deployments refused {(error is null ? "by the planner" : $"with {error.Code}")}");
+                return null;
+            }
+
+            tally.Count("pairs");
+            tally.Count(Results.deploymentVerdictText(proof.Verdict));
+            if (proof.Verdict.IsRefuted)
+                return Confirm(
+                    tree,
+                    system,
+                    [.. proof.Obligations.Where(o => o.Verdict.IsRefuted).Select(o => o.Code)]
+                );
+            return proof.Verdict.IsProved && Attack(system, Runs) is var (violation, _)
+                ? $"proved, but {violation.Message}\n{string.Join('\n', violation.Attack)}"
+                : null;
+        }
+        catch (Exception error) when (error is not OutOfMemoryException)
+        {
+            return $"internal error: {error}";
+        }
+    }
+
+    private static bool IsOneWay(Plan plan, PlanChannel channel) =>
+        !plan.Channels.Any(back => back.From.SequenceEqual(channel.To) && back.To.SequenceEqual(channel.From));
+
+    private static SimulatedRun Run(SimulatedSystem system, int seed, int steps)
+    {
+        var run = new SimulatedRun(system, (ulong)seed);
+        run.Run(steps, default);
+        return run;
+    }
+
+    private string? Confirm(DeploymentTree.Deployment tree, SimulatedSystem system, SortedSet<string> codes)
+    {
+        var excuse = Excuse(system, codes);
+        foreach (var variant in excuse is null ? Variants(tree).Prepend(system) : [system])
+        {
+            if (Attack(variant, excuse is null ? MaxRuns : Runs) is not var (_, run))
+                continue;
+            tally.Count("refuted, and broken");
+            if (variant != system || run >= Runs)
+                tally.Count($"refuted, and broken, but not within {Runs} runs");
+            return null;
+        }
+
+        var refuted = excuse is null
+            ? prover.Verify(typed, File, tree).Obligations.Where(o => o.Verdict.IsRefuted)
+            : [];
+        var attacks = refuted.DistinctBy(o => o.Code).Select(o => $"{o.Code}: {string.Join(' ', o.Attack)}");
+        excuse ??=
+            refuted.All(o => o.Attack.Any(step => step.Contains("outsider"))) ? "the simulator has no outsider"
+            : system.Plan.Channels.Any(c => IsOneWay(system.Plan, c))
+                ? "nodes secure both directions of a one-way channel"
+            : null;
+        if (excuse is null)
+            return $"refuted, but no attack runs: {string.Join(", ", codes)}\n{string.Join('\n', attacks)}";
+        tally.Count($"refuted, and excused: {excuse}");
+        return null;
+    }
+
+    // A forgery needs no honest PUBLISH, only a line to its victim. Any other attack needs a statement that a PUBLISH allows.
+    private string? Excuse(SimulatedSystem system, SortedSet<string> codes)
+    {
+        if (one.PublishesEverything)
+            return null;
+        if (!codes.Overlaps(["AUTHENTIC", "AUDIT-SOUND"]) || codes.Contains("COVER"))
+            return "the statement may never be published";
+        return Enumerable.Range(0, 3).Any(seed => Run(system, seed, StepsPerRun).Violation is { IsOfProgram: true })
+            ? "the program fails first"
+            : null;
+    }
+
+    // An attack may need senders that prefer another alternative of a line, or a cluster of another size.
+    private IEnumerable<SimulatedSystem> Variants(DeploymentTree.Deployment tree)
+    {
+        static List<PlanLine> Reversed(IEnumerable<PlanLine> lines) =>
+            [.. lines.Select(l => l with { Mechanisms = [.. l.Mechanisms.Reverse()] })];
+
+        foreach (var unnamed in one.Roles.Any(r => r.IsOpen) ? Unnamed : Unnamed[..1])
+        {
+            if (SystemOf(tree, unnamed) is not { Plan: var plan } system)
+                continue;
+            if (plan.Authentication.Concat(plan.NonRepudiation).Any(l => l.Mechanisms.Count > 1))
+                yield return SystemOf(
+                    plan with
+                    {
+                        Authentication = Reversed(plan.Authentication),
+                        NonRepudiation = Reversed(plan.NonRepudiation),
+                    }
+                );
+            if (unnamed != Unnamed[0])
+                yield return system;
+        }
+    }
+
+    private SimulatedSystem SystemOf(Plan plan) => new(program, plan, new(null, []), null);
+
+    private SimulatedSystem? SystemOf(DeploymentTree.Deployment tree, int unnamed)
+    {
+        var options = new PlanOptions { Members = Deployments.members(one, unnamed), Simulated = true };
+        return Planner.OfProved(new(File, ""), typed, program.Hash, tree, options) is { IsOk: true } plan
+            ? SystemOf(Preparation.HashedPlan(plan.ResultValue, []))
+            : null;
+    }
+
+    // The first violation that is not the program's own, and its run.
+    private (Violation Violation, int Run)? Attack(SimulatedSystem system, int runs)
+    {
+        using var timing = tally.Time("attacking");
+        var work = 0L;
+        for (var seed = 0; seed < runs; seed++)
+        {
+            var run = Run(system, seed, work < runs * WorkPerRun ? StepsPerRun : StepsPerShortRun);
+            work += run.Steps + run.Firings;
+            tally.Count("runs");
+            if (run.Violation is { IsOfProgram: false } violation)
+                return (violation, seed);
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,93 @@
+using Microsoft.FSharp.Collections;
+using Xunit;
+using Deployments = Mommie.Testing.Random.Deployments;
+
+namespace Mommie.Nodes.Tests.Campaign;
+
+/// <summary>One small deployment for each kind of disagreement that the prover and the nodes once had.</summary>
+public sealed class DeploymentRegressionTests
+{
+    private const string Byzantine = "FAULTS { A BYZANTINE AT MOST 1; }";
+
+    private static readonly Dictionary<string, Example> Examples = new()
+    {
+        ["a trusted party is among the auditors"] = new(
+            "",
+            "PUBLISH [ME, B, ANYONE] X(1);",
+            "[Authentication] * <-> * : ED25519; [Non-repudiation] A, B -> * : TTP(z);",
+            "proved"
+        ),
+        ["an attesting set audits what it does not verify"] = new(
+            Byzantine,
+            "PUBLISH [ME, B, A] X(1);",
+            "[Authentication] * <-> * : HMAC-SHA256; [Non-repudiation] A -> * : MATRIX(A, 1);",
+            "proved"
+        ),
+        ["an honest issuer makes its verifier the only auditor"] = new(
+            "",
+            "FOREACH (b IN B) { PUBLISH [ME, b, b] X(1); }",
+            "[Authentication] * <-> * : HMAC-SHA256;",
+            "proved"
+        ),
+        ["a Byzantine issuer may name another auditor"] = new(
+            Byzantine,
+            "FOREACH (b IN B) { PUBLISH [ME, b, b] X(1); }",
+            "[Authentication] * <-> * : HMAC-SHA256;",
+            "refuted"
+        ),
+        ["a forgery of what every run has already published"] = new(
+            "",
+            "PUBLISH [ME, B, NOONE] X(1);",
+            "[Authentication] * <-> * : Plain;",
+            "refuted"
+        ),
+        ["a MAC as evidence for an auditor that also verifies"] = new(
+            "",
+            "PUBLISH [ME, B, B] X(1);",
+            "[Authentication] * <-> * : HMAC-SHA256;",
+            "refuted"
+        ),
+    };
+
+    private static readonly Lazy<Dictionary<string, (Deployments.Case Case, Built Built)>> Programs = new(() =>
+    {
+        var cases = Examples.Values.Select((example, i) => CaseOf($"D{i}", example)).ToList();
+        return Examples
+            .Keys.Zip(cases.Zip(Batch.BuildSimulated(cases.Select(c => (c.Name, c.Program)))))
+            .ToDictionary();
+    });
+
+    public static TheoryData<string> Names => [.. Examples.Keys];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void The_prover_and_the_attacks_agree(string name)
+    {
+        using var prover = DeploymentOracle.NewProver();
+        var (one, built) = Programs.Value[name];
+        var tally = new Tally();
+        Assert.Null(new DeploymentOracle(one, built.Program!, prover, tally).Compare(one.Deployments.Head));
+        Assert.Equal(1, tally[Examples[name].Verdict]);
+    }
+
+    private static Deployments.Case CaseOf(string name, Example example) =>
+        new(
+            0,
+            name,
+            $$"""
+            PROGRAM {{name}}
+            ROLE Alpha A;
+            ROLE Beta B;
+            ASSUME COUNT(A) == 4 && COUNT(B) == 2;
+            RECORD X { Int n; }
+            {{example.Faults}}
+            NODE Alpha IN A { TRANSITION Send @@{ {{example.Body}} @@} }
+            NODE Beta IN B { TRANSITION Hear WHEN [_, _, NOONE] X heard @@{ @@} }
+            """,
+            [$"[Principals] z : TRUSTED; {example.Deployment}"],
+            FSharpList<Deployments.RoleSize>.Empty,
+            true
+        );
+
+    private sealed record Example(string Faults, string Body, string Deployment, string Verdict);
+}
