@@ -63,7 +63,7 @@ let private outcomeOf (oracle: Oracle) (subject: Subject) : Outcome =
     try
         oracle.Compare subject
     with
-    | TooSlow -> Outcome.Excused $"a search took more than {searchTime.TotalSeconds} s"
+    | TooSlowException -> Outcome.Excused $"a search took more than {searchTime.TotalSeconds} s"
     | error when not (error :? Expecto.IgnoreException) -> Outcome.Differs $"internal error: {error}"
 
 /// The reference semantics runs first, and can fail too.

@@ -51,7 +51,7 @@ let private check (reductions: Set<Reduction>) (limit: int) (program: Program) :
         }
     |> fun result ->
         if deadline.IsCancellationRequested then
-            raise TooSlow
+            raise TooSlowException
         else
             result
 

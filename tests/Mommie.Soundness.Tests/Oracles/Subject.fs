@@ -86,7 +86,7 @@ let excusingLies (subject: Subject) (outcome: Outcome) : Outcome =
 let searchTime: System.TimeSpan = System.TimeSpan.FromSeconds 20.0
 
 /// A search has exceeded `searchTime`.
-exception TooSlow
+exception TooSlowException
 
 /// The most states of a subject.
 let subjectStates: int = 200
