@@ -292,6 +292,17 @@ let private others: Test list =
 
         dividing "y.a > 0" |> violates "it is evaluated if LIES allows one" "zero"
 
+        program
+            "FAULTS { S BYZANTINE AT MOST 1; } RECORD X { } RECORD Y { Int a; } RECORD Z { }"
+            "INIT @@{ PUBLISH [ME, T, NOONE] X(); @@}"
+            "INIT @@{ PUBLISH [ME, T, NOONE] Z(); @@}
+             TRANSITION Go WHEN [ME, ME, NOONE] Z ANDWHEN [o IN S MINUS { LIAR } == 1, ME, NOONE] X {{ WHERE
+               (KNOWN [p S == 1, ME, NOONE] Y {{ a == (IF KNOWN [ME, ME, NOONE] Z {{ WHERE 1 / COUNT({ LIAR } MINUS { p }) == 1; }} THEN 0 ELSE 1); }})
+               || ISSUER == o; }} @@{ hit <- TRUE; @@}"
+            ("CONST Source LIAR;"
+             + neverHit "S = { s1, s2 }; LIAR = s1; FAULTY = { s1 }; INT 0 .. 1; LIES Y y {{ WHERE y.a > 1; }}")
+        |> violates "ISSUER is the outer issuer again after an ignored error in a nested pattern" "Quiet"
+
         test "a printed membership filter does not become a generator" {
             let typed =
                 program "" "" "VAR Int k <- 0; TRANSITION Go @@{ hit <- { x | x IN { 1 }, (k IN { 2 }) } != {}; @@}" ""

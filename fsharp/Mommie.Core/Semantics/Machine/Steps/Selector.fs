@@ -61,9 +61,11 @@ let compile (compiler: Compiler) (scope: Scope) (liesPass: bool) (p: Pattern) : 
         ctx.Issuer <- Pool.issuer held
         issuerSlot |> Option.iter (fun slot -> ctx.Frame[slot] <- Pool.issuer held)
         recordSlot |> Option.iter (fun slot -> ctx.Frame[slot] <- Pool.record held)
-        let passes = tests |> List.forall (fun check -> check ctx held)
-        ctx.Issuer <- outer
-        passes
+
+        try
+            tests |> List.forall (fun check -> check ctx held)
+        finally
+            ctx.Issuer <- outer
 
 /// Compiles a citation to a function that selects its matches among statements.
 let ofCitation (compiler: Compiler) (scope: Scope) (citation: Citation) : Context -> Value[] -> Value[] =

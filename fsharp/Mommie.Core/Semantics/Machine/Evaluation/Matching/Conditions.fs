@@ -164,9 +164,12 @@ type Conditions(request: Request) =
             true
         else
             let outer = ctx.Issuer
-            let result = valueOr false ctx (fun () -> satisfies ctx wanted c)
-            ctx.Issuer <- outer
-            result
+
+            // A caller may catch an evaluation error and carry on.
+            try
+                valueOr false ctx (fun () -> satisfies ctx wanted c)
+            finally
+                ctx.Issuer <- outer
 
 /// Whether what the members of a quorum say may differ in the field.
 let isMultivalent (f: FieldConstraint) =
