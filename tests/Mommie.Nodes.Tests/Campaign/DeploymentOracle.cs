@@ -114,7 +114,8 @@ internal sealed class DeploymentOracle(
             : [];
         var attacks = refuted.DistinctBy(o => o.Code).Select(o => $"{o.Code}: {string.Join(' ', o.Attack)}");
         excuse ??=
-            refuted.All(o => o.Attack.Any(step => step.Contains("outsider"))) ? "the simulator has no outsider"
+            refuted.Any() && refuted.All(o => o.Attack.Any(step => step.Contains("outsider")))
+                ? "the simulator has no outsider"
             : system.Plan.Channels.Any(c => IsOneWay(system.Plan, c))
                 ? "nodes secure both directions of a one-way channel"
             : null;
