@@ -47,25 +47,35 @@ let another (ctx: Context) (scene: Scene) (role: string) (others: string list) :
     |> Option.defaultValue ("another member of " + setName ctx.Program role)
 
 /// A set as an attack shows it: principals by their names.
-let rec private sets (ctx: Context) (scene: Scene) (s: SetShape) =
+let rec private sets (ctx: Context) (site: Site) (scene: Scene) (s: SetShape) : string =
+    let operand (s: SetShape) : string =
+        match s with
+        | UnionOf _
+        | IntersectionOf _
+        | DifferenceOf _ -> $"({sets ctx site scene s})"
+        | _ -> sets ctx site scene s
+
     match s with
     | Single t -> nameOf scene t
-    | UnionOf(a, b) -> sets ctx scene a + " UNION " + sets ctx scene b
-    | IntersectionOf(a, b) -> sets ctx scene a + " INTERSECT " + sets ctx scene b
-    | DifferenceOf(a, b) -> sets ctx scene a + " MINUS " + sets ctx scene b
+    | UnionOf(a, b) -> sets ctx site scene a + " UNION " + sets ctx site scene b
+    | IntersectionOf(a, b) -> operand a + " INTERSECT " + operand b
+    | DifferenceOf(a, b) -> operand a + " MINUS " + operand b
+    | Unknown p ->
+        site.Symbols
+        |> List.tryFind (fun slot -> slot.Symbol = p)
+        |> Option.fold (fun _ slot -> slot.Shown) (plain p)
     | NoPrincipal
     | EveryPrincipal
-    | RoleMembers _
-    | Unknown _ -> showSet ctx s
+    | RoleMembers _ -> showSet ctx s
 
 /// The statement of a site that an attack is about.
 let statement (ctx: Context) (site: Site) (scene: Scene) =
     "["
     + issuerName scene
     + ", "
-    + sets ctx scene site.Verifiers
+    + sets ctx site scene site.Verifiers
     + ", "
-    + sets ctx scene site.Auditors
+    + sets ctx site scene site.Auditors
     + "] "
     + site.Record
 

@@ -175,6 +175,20 @@ let private issuersIn (ctx: Context) (site: Site) (i: Instance) : string list =
     |> List.collect snd
     |> List.filter (fun p -> site.Conditions |> List.forall (truthIn ctx i p >> (<>) (Some false)))
 
+/// The members whose statement an attack on an obligation can be about. Evidence for a self-verified statement matters only
+/// if its issuer can also cite it.
+let private issuersOf (ctx: Context) (o: Obligation) (i: Instance) : string list =
+    let issuers = issuersIn ctx o.Site i
+
+    if o.Site.IsSelfVerified && o.Code = Code.AuditTransfer then
+        let citers =
+            Sites.citing ctx.Program o.Site.Record
+            |> List.collect (fun site -> issuersIn ctx site i)
+
+        issuers |> List.filter (fun p -> List.contains p citers)
+    else
+        issuers
+
 /// The values that a site's fixed slots have in a cluster, for each issuer among these principals.
 let private slotsIn
     (ctx: Context)
@@ -202,7 +216,8 @@ let private slotsIn
     ]
 
 /// The obligation in one cluster, with the questions who is who in it.
-let private inCluster (ctx: Context) (site: Site) (number: int) (i: Instance) (s: Script) : Script =
+let private inCluster (ctx: Context) (o: Obligation) (number: int) (i: Instance) : Script =
+    let s = o.Script
     let guard = fact "this-cluster" "a cluster in which every ASSUME is true"
 
     let which =
@@ -231,16 +246,19 @@ let private inCluster (ctx: Context) (site: Site) (number: int) (i: Instance) (s
     else
         let shared =
             match i.Overlap with
-            | Some o ->
+            | Some overlap ->
                 i.Members
-                |> List.filter (fun (r, _) -> List.contains r o.Between)
+                |> List.filter (fun (r, _) -> List.contains r overlap.Between)
                 |> List.map (snd >> Set.ofList)
                 |> Set.intersectMany
                 |> Set.toList
             | None -> []
 
+        let issuers = issuersOf ctx o i
+
         let everybody =
-            (i.Members |> List.collect (snd >> told s)) @ shared |> List.distinct
+            (i.Members |> List.collect (snd >> told s)) @ shared @ List.truncate 2 issuers
+            |> List.distinct
 
         // Whoever is kept for one role stays in all of its roles.
         let members =
@@ -318,10 +336,17 @@ let private inCluster (ctx: Context) (site: Site) (number: int) (i: Instance) (s
                             })
                 })
 
-        let slots = slotsIn ctx site i known everybody
+        let slots = slotsIn ctx o.Site i known everybody
+
+        let notIssuers =
+            [
+                if known.Contains issuerSymbol then
+                    for p in List.except issuers everybody do
+                        neg (Same(issuerSymbol, atomSymbol p))
+            ]
 
         let s =
-            add guard functions (distinct :: roles @ constants @ faults @ slots) [ which ] s
+            add guard functions (distinct :: roles @ constants @ faults @ slots @ notIssuers) [ which ] s
 
         { s with
             Dimensions = s.Dimensions @ questions
@@ -351,7 +376,9 @@ let scene (instances: Instance list) (answers: Map<string, string>) : Scene =
 let private mostScenes = 16
 
 /// The scripts that ask whether a refutation can happen, one after the other: the first that can be satisfied shows how.
-let scenes (clusters: Clusters) (site: Site) (s: Script) : Script seq =
+let scenes (clusters: Clusters) (o: Obligation) : Script seq =
+    let site, s = o.Site, o.Script
+
     let tried (all: (int * Instance) list) =
         if isAboutPrincipals s then
             // Each choice of numbers first, and then how large the roles are.
@@ -375,7 +402,7 @@ let scenes (clusters: Clusters) (site: Site) (s: Script) : Script seq =
     |> List.filter (fun (_, i) -> site.IsSelfVerified || not i.IsMinimal)
     |> List.groupBy (fun (_, i) -> i.Overlap, i.IsMinimal)
     |> Seq.collect (snd >> tried)
-    |> Seq.map (fun (k, i) -> inCluster clusters.Context site k i s)
+    |> Seq.map (fun (k, i) -> inCluster clusters.Context o k i)
 
 /// Whether a refutation stands as it is: it is one of numbers, and they take every ASSUME into account.
 let stands (clusters: Clusters) (s: Script) : bool =

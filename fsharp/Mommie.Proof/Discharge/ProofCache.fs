@@ -166,9 +166,7 @@ type Bench(solver: ISolver, limit: uint32, cancel: CancellationToken) =
             | NotApplicable -> false
 
         let inCluster () =
-            Completion.scenes clusters o.Site o.Script
-            |> Seq.map ask
-            |> Seq.tryFind isRefuted
+            Completion.scenes clusters o |> Seq.map ask |> Seq.tryFind isRefuted
 
         let shown () =
             inCluster ()

@@ -150,10 +150,8 @@ let private transferOne (ctx: Context) (site: Site) (a: Term) (evidence: (Line *
 
 /// Whether a NODE that the issuer may run cites the site's record type.
 let private isCitedByIssuer (ctx: Context) (site: Site) : bool =
-    Sites.ofProgram ctx.Program
-    |> List.exists (fun other ->
-        root ctx.Program other.Role = root ctx.Program site.Role
-        && other.Citing |> List.exists (fun c -> c.Record = site.Record))
+    Sites.citing ctx.Program site.Record
+    |> List.exists (fun other -> root ctx.Program other.Role = root ctx.Program site.Role)
 
 /// AUDIT-TRANSFER from the issuer, if it may cite its statement.
 let transfer (ctx: Context) (site: Site) : Obligation list =

@@ -295,6 +295,52 @@ let private byParty
                 }
     ]
 
+/// Splits off the case in which the verifier's own token is a signature that the evidence line accepts as another
+/// alternative. An auditor may then be convinced although it cannot check `u`, so there is neither a proof nor an attack.
+let private apartFromSigned
+    (ctx: Context)
+    (site: Site)
+    (line: Line, uses: Use list)
+    (u: Use)
+    (v: Term)
+    (showing: Showing)
+    : Showing list =
+    let isHeldBy (parties: Party list) (m: Use) : bool =
+        match m.Mechanism.Evidence with
+        | Token(_, check) -> check.HeldBy |> List.exists (fun p -> List.contains p parties)
+        | OnChannel
+        | Attested _
+        | AttestedBySet _ -> false
+
+    let isAcceptedSignature (m: Use) : bool =
+        isHeldBy [ Party.Anyone ] m && List.exists (sameMechanism m) uses
+
+    let signed =
+        [
+            for l, own in authLines ctx do
+                if concerns ctx site l && List.forall isAcceptedSignature own then
+                    isFirst (authOnly ctx) l claimed.Issuer v claimed.Type
+        ]
+
+    if
+        line.Kind <> LineKind.NonRepudiation
+        || signed.IsEmpty
+        || isHeldBy [ Party.Anyone; Party.Auditor; Party.Group ] u
+    then
+        [ showing ]
+    else
+        [
+            { showing with
+                Matches = conj [ showing.Matches; neg (disj signed) ]
+            }
+            { showing with
+                Matches = conj [ showing.Matches; disj signed ]
+                About = " beside a signature"
+                Unsupported =
+                    Some $"not yet supported: {u.Text} as an alternative to the signature that the verifier accepts"
+            }
+        ]
+
 /// AUDIT-TRANSFER for every line under which evidence is made, if the site has auditors. Nothing is assumed of the issuer.
 let auditTransfer (ctx: Context) (site: Site) : Obligation list =
     let v = "v"
@@ -315,7 +361,7 @@ let auditTransfer (ctx: Context) (site: Site) : Obligation list =
                                 }
                             ]
                         | OnItself
-                        | InCircle _ -> [ byToken ctx line u a v matches ]
+                        | InCircle _ -> byToken ctx line u a v matches |> apartFromSigned ctx site (line, uses) u v
 
                     for showing in showings do
                         let claim =

@@ -47,6 +47,40 @@ public sealed class DeploymentRegressionTests
             "[Authentication] * <-> * : HMAC-SHA256;",
             "refuted"
         ),
+        ["the only issuer in an open role sends to itself"] = new(
+            "",
+            "IF (ME == ORDER(A)[0]) { PUBLISH [ME, ORDER(A)[0], NOONE] X(1); }",
+            "[Authentication] * <-> * : Plain;",
+            "undecided",
+            Sizes: "COUNT(B) == 2"
+        ),
+        ["a group key of a principal that never publishes"] = new(
+            Byzantine,
+            "IF (ME == ORDER(A)[1]) { PUBLISH [ME, B, NOONE] X(1); }",
+            "a_1 : Alpha; a_2 : Alpha; [Authentication] a_1 -> * : GROUP-HMAC-SHA256; * <-> * : ED25519;",
+            "undecided"
+        ),
+        ["only another member cites a self-verified statement"] = new(
+            "",
+            """
+            IF (ME == ORDER(A)[0]) { PUBLISH [ME, ME, A] X(1); }
+            ELSE { PUBLISH [ME, B, NOONE] X(2) CITING [_, _, B] X; }
+            """,
+            "[Authentication] * <-> * : HMAC-SHA256;",
+            "undecided"
+        ),
+        ["the verifier's signature is also an alternative for evidence"] = new(
+            Byzantine,
+            "PUBLISH [ME, B, A] X(1);",
+            "[Authentication] * <-> * : ED25519; [Non-repudiation] * -> * : ED25519, HMAC-SHA256;",
+            "undecided"
+        ),
+        ["a MAC is an alternative for evidence, and the verifier has no signature"] = new(
+            Byzantine,
+            "PUBLISH [ME, B, A] X(1);",
+            "[Authentication] B -> * : ED25519; * <-> * : HMAC-SHA256; [Non-repudiation] * -> * : ED25519, HMAC-SHA256;",
+            "refuted"
+        ),
     };
 
     private static readonly Lazy<Dictionary<string, (Deployments.Case Case, Built Built)>> Programs = new(() =>
@@ -78,7 +112,7 @@ public sealed class DeploymentRegressionTests
             PROGRAM {{name}}
             ROLE Alpha A;
             ROLE Beta B;
-            ASSUME COUNT(A) == 4 && COUNT(B) == 2;
+            ASSUME {{example.Sizes}};
             RECORD X { Int n; }
             {{example.Faults}}
             NODE Alpha IN A { TRANSITION Send @@{ {{example.Body}} @@} }
@@ -89,5 +123,11 @@ public sealed class DeploymentRegressionTests
             true
         );
 
-    private sealed record Example(string Faults, string Body, string Deployment, string Verdict);
+    private sealed record Example(
+        string Faults,
+        string Body,
+        string Deployment,
+        string Verdict,
+        string Sizes = "COUNT(A) == 4 && COUNT(B) == 2"
+    );
 }

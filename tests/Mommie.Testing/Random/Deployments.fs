@@ -130,6 +130,8 @@ let private caseOf (seed: int) (count: int) (publishesEverything: bool) (program
     let named = principals choices program
     let values = constants program
 
+    let isOpen = [ for r in program.Roles -> r.Name, choices.Chance 30 ] |> Map.ofList
+
     let roles =
         [
             for r in program.Roles ->
@@ -139,8 +141,8 @@ let private caseOf (seed: int) (count: int) (publishesEverything: bool) (program
                         named
                         |> List.filter (fun (_, role) -> role = r.Name || role = "Chief" && r.Name = "Alpha")
                         |> List.length
-                    // With an open SUBSET role, a proof lets it include the named members of its parent, and no plan does.
-                    IsOpen = choices.Chance 30 && r.Parent.IsNone
+                    // A plan adds the unnamed members of a SUBSET role to its parent too.
+                    IsOpen = isOpen[r.Name] && Option.forall (fun parent -> isOpen[parent]) r.Parent
                 }
         ]
 

@@ -37,6 +37,8 @@ type SlotSymbol =
         Fixed: Expr option
         /// how the program writes it, for comments
         Text: string
+        /// how an attack shows it
+        Shown: string
     }
 
 /// What a citation asks of the auditors of what is cited.
@@ -120,6 +122,13 @@ let private roleOf (t: Type) =
     | TSet(TRole r) -> Some r
     | _ -> None
 
+/// The names of slots that INTAKE does not bound at all.
+[<Literal>]
+let private AnyVerifiers: string = "any-verifiers"
+
+[<Literal>]
+let private AnyAuditors: string = "any-auditors"
+
 /// Translates the slots of one PUBLISH. Symbols are handed out in the order of first use.
 type private Slots(program: Program, names: Map<string, bool>) =
     let known = ResizeArray<Expr * SlotSymbol>()
@@ -152,6 +161,10 @@ type private Slots(program: Program, names: Map<string, bool>) =
                     IsPredicate = isPredicate
                     Fixed = Some e |> Option.filter (Publications.isFixed program)
                     Text = text
+                    Shown =
+                        match e.Node with
+                        | Local(AnyVerifiers | AnyAuditors) -> "_"
+                        | _ -> Show.expr program e
                 }
 
             known.Add(e, s)
@@ -250,8 +263,8 @@ let private site (program: Program) (publication: Publications.Publication) : Si
                 Names = Map.empty
                 Publish =
                     { p with
-                        Verifiers = widened "any-verifiers" p.Verifiers
-                        Auditors = widened "any-auditors" p.Auditors
+                        Verifiers = widened AnyVerifiers p.Verifiers
+                        Auditors = widened AnyAuditors p.Auditors
                     }
             }
 
@@ -271,3 +284,8 @@ let private known = ConditionalWeakTable<Program, Site list>()
 /// All sites, by node, then in the order of the source. A PUBLISH in a procedure has one site for each place that calls it.
 let ofProgram (program: Program) : Site list =
     known.GetValue(program, fun p -> Publications.ofProgram p |> List.map (site p))
+
+/// The sites whose CITING names a record type.
+let citing (program: Program) (record: string) : Site list =
+    ofProgram program
+    |> List.filter (fun site -> site.Citing |> List.exists (fun c -> c.Record = record))
