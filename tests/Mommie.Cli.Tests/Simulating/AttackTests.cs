@@ -31,12 +31,18 @@ public sealed partial class AttackTests
         ["Verdicts/refuted/few-attest"] = "AUDIT-TRANSFER",
     };
 
-    /// <summary>
-    /// Every deployment of specs/ that is refuted, but one: no role of Paxos sends two record types with the same encoding,
-    /// so nodes drop whatever type confusion yields.
-    /// </summary>
+    // Their tokens fit a second statement, which refutes BIND, but INTAKE drops every such statement of these programs.
+    // A_token_that_omits_a_part_turns_one_statement_into_another runs both attacks on a program that admits them.
+    private static readonly string[] Unexploitable =
+    [
+        "Paxos/refuted/type-confusion",
+        "PrimaryBackup/refuted/reflection",
+        "PrimaryBackup/refuted/signature-without-type",
+    ];
+
+    /// <summary>The refuted deployments of specs/ whose programs admit the attack.</summary>
     public static TheoryData<string> Refuted =>
-        [.. Deployments().Where(d => d.Contains("/refuted/") && d != "Paxos/refuted/type-confusion")];
+        [.. Deployments().Where(d => d.Contains("/refuted/")).Except(Unexploitable)];
 
     /// <summary>Every deployment of specs/ that is proved.</summary>
     public static TheoryData<string> Proved => [.. Deployments().Where(d => !d.Contains("/refuted/"))];
@@ -63,8 +69,10 @@ public sealed partial class AttackTests
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
     }
 
-    [Fact]
-    public void A_token_that_omits_the_record_type_turns_one_statement_into_another()
+    [Theory]
+    [InlineData("issuer", "changes its record type")]
+    [InlineData("type", "changes who issued it")]
+    public void A_token_that_omits_a_part_turns_one_statement_into_another(string covered, string step)
     {
         using var scratch = new Scratch();
         var deployment = Regex.Replace(
@@ -72,10 +80,10 @@ public sealed partial class AttackTests
             "HMAC-SHA256",
             "PAIR"
         );
-        const string mechanism = """
+        var mechanism = $$"""
             MECHANISM PAIR {
               KEY k(issuer, verifier) HELD BY issuer, verifier;
-              TOKEN MADE WITH k CHECKED WITH k COVERS (program, deployment, epoch, issuer, V, A, content);
+              TOKEN MADE WITH k CHECKED WITH k COVERS (program, deployment, epoch, {{covered}}, V, A, content);
             }
 
             """;
@@ -88,7 +96,7 @@ public sealed partial class AttackTests
             "--no-invariants"
         );
         Assert.Equal(ExitCode.Refuted, run.Code);
-        Assert.Contains("changes its record type", run.Output + run.Error);
+        Assert.Contains(step, run.Output + run.Error);
     }
 
     // A run that ends while parties still attest has shown nothing, and neither has one that nobody attacks.
