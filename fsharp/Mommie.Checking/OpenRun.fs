@@ -545,14 +545,14 @@ type private Replayer(started: Started, recording: Recording) =
             Error message
 
 /// Holds a trace of a real run against its program: what could fire next, were delays over, or the first step that the program does not have.
-/// `progress` takes the number of each step. `claim` says why a last state does not violate what the trace says.
+/// `before` takes the number of each step, and the states that it starts from. `claim` says why a last state does not violate what the trace says.
 /// `observe` is the `Compiler.Observe` of the replay.
 let replay
     (observe: Expr -> (Value -> unit) option)
     (program: Program)
     (model: Model)
     (recording: Recording)
-    (progress: int -> unit)
+    (before: int -> Started -> State list -> unit)
     (claim: Started -> State -> string option)
     : Result<Result<string list, Refusal>, Diagnostic list> =
     let plan = Plan.make Set.empty program (unbounded model)
@@ -593,7 +593,7 @@ let replay
                                     Message = claims.Head.Value
                                 }
                     | s :: rest ->
-                        progress at
+                        before at started frontier
 
                         match replayer.Step(frontier, s) with
                         | Ok next -> go (at + 1) next rest

@@ -303,7 +303,7 @@ let replayToEnd
     match model with
     | Some model when unknown.IsEmpty && recording.Open ->
         guarded model (fun () ->
-            OpenRun.replay (fun _ -> None) program model recording progress (fun started state ->
+            OpenRun.replay (fun _ -> None) program model recording (fun at _ _ -> progress at) (fun started state ->
                 claim started recording state None)
             |> Result.map (fun run ->
                 match run with

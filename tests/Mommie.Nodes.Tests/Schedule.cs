@@ -129,13 +129,6 @@ internal sealed partial class Schedule : INodeWitness
     /// <summary>Holds the run against the program.</summary>
     internal ReplayReport Replay() => Traces.Replay(new("test.mommie", model.Text), new("test.trace", Trace()));
 
-    /// <summary>The same for its first steps.</summary>
-    internal ReplayReport Replay(int count) =>
-        Traces.Replay(
-            new("test.mommie", model.Text),
-            new("test.trace", string.Join('\n', Trace().Split('\n').Take(1 + count)) + "\n")
-        );
-
     /// <summary>The first steps of the trace, with their times.</summary>
     internal string Describe() =>
         string.Join(

@@ -58,8 +58,7 @@ public sealed class CampaignTests
         {
             tally.Count(built.Refusal is null ? "programs" : $"programs refused with {built.Refusal}");
             var recorder = new Coverage.Recorder();
-            void Observe(Schedule run) => Coverage.observeReplay(recorder, model.Tree, run.Trace());
-            if (Oracles.Compare(model, built, tally.Count, Observe) is { } difference)
+            if (Oracles.Compare(model, built, tally.Count, recorder) is { } difference)
             {
                 tally.Find($"seed {SeedOf(model)}: {difference}");
                 if (shrinks)

@@ -2,21 +2,27 @@ using Mommie.Api;
 using Mommie.Core.Model;
 using Mommie.Core.Semantics;
 using Mommie.Runtime.Nodes;
+using Mommie.Testing.Random;
+using Coverage = Mommie.Testing.Random.Coverage;
+using Timers = System.Collections.Generic.IReadOnlyDictionary<(string Node, string Transition), long>;
 
 namespace Mommie.Nodes.Tests.Campaign;
 
 /// <summary>Compares a run of generated nodes with the reference semantics, in both directions.</summary>
 internal static class NodeOracle
 {
-    /// <summary>How many prefixes of a run are replayed to check its timers.</summary>
-    private const int MaxPrefixes = 10;
-
     /// <summary>Whether the run is refused because of the program: the order of a FOREACH matters.</summary>
     internal static bool IsOrderDependent(ReplayReport report) =>
         !report.Accepted && report.Diagnostics[^1].Message.Contains("the order of FOREACH matters");
 
     /// <summary>The first disagreement, or null.</summary>
-    internal static string? Compare(Modelled model, Schedule run, ReplayReport report, Action<string> count)
+    internal static string? Compare(
+        Modelled model,
+        Schedule run,
+        ReplayReport report,
+        Action<string> count,
+        Coverage.Recorder recorder
+    )
     {
         if (run.StopCause is { } cause && !NodeCore.HasNoValue(cause))
             return $"internal error: {cause}";
@@ -38,7 +44,7 @@ internal static class NodeOracle
             count($"runs excused: {excuse}");
         }
 
-        return EarlyTimer(model, run);
+        return EarlyTimer(model, run, Replays.timers(recorder, model.Tree, run.Trace()), count);
     }
 
     /// <summary>The record types that a node retires.</summary>
@@ -80,45 +86,35 @@ internal static class NodeOracle
             : null;
     }
 
-    // Every DURATION is a second. A transition must be enabled in each state of the second before it fires.
-    private static string? EarlyTimer(Modelled model, Schedule run)
+    private static string? EarlyTimer(Modelled model, Schedule run, IReadOnlyList<Timers> timers, Action<string> count)
     {
-        var timed = model
-            .Tree.Nodes.SelectMany(node => node.Transitions)
-            .Where(t => t.Delay is { Value.Times: null })
-            .Select(t => t.Name)
-            .ToHashSet();
-        var demands =
-            from firing in run.Steps.Index()
-            where timed.Contains(firing.Item.Transition ?? "")
-            from earlier in Window(run.Steps, firing.Index)
-            group firing by earlier;
-        foreach (var demand in demands.Take(MaxPrefixes))
+        var delays = model.Tree.Nodes.SelectMany(node => node.Transitions).ToLookup(t => t.Name, t => t.Delay?.Value);
+        foreach (var (index, step) in run.Steps.Index())
         {
-            var enabled = run.Replay(demand.Key + 1).Enabled;
-            foreach (var (index, step) in demand)
-                // The replay omits a transition whose body fails with made-up EXTERN results, even just before it fires.
-                if (!IsAmong(enabled, step) && IsAmong(run.Replay(index).Enabled, step))
-                    return $"fires early: {step.Transition} at step {index + 1} is disabled after step {demand.Key + 1}";
+            if (delays[step.Transition ?? ""].FirstOrDefault() is not { } delay)
+                continue;
+            count(delay.Times is null ? "delayed firings" : "delayed firings with a factor");
+            if (!IsDue(run.Steps, timers, index))
+                return $"fires early: {step.Transition} at step {index + 1}";
         }
 
         return null;
     }
 
-    private static bool IsAmong(IEnumerable<string> enabled, TraceStep step) =>
-        enabled.Any(e => e.StartsWith($"{step.Node}: {step.Transition}(", StringComparison.Ordinal));
-
-    // The node's steps in the second before a firing, and the last one before that second.
-    private static IEnumerable<int> Window(IReadOnlyList<TraceStep> steps, int firing)
+    // Every DURATION is a second. The transition must have been enabled ever since some step, for that step's factor.
+    private static bool IsDue(IReadOnlyList<TraceStep> steps, IReadOnlyList<Timers> timers, int firing)
     {
-        var start = steps[firing].Time - TimeSpan.FromSeconds(1);
+        var (node, time, transition) = steps[firing];
         for (var i = firing - 1; i >= 0; i--)
         {
-            if (steps[i].Node != steps[firing].Node)
+            if (steps[i].Node != node)
                 continue;
-            yield return i;
-            if (steps[i].Time <= start)
-                yield break;
+            if (!timers[i + 1].TryGetValue((node.Name, transition!), out var factor))
+                return false;
+            if ((time - steps[i].Time).TotalSeconds >= factor)
+                return true;
         }
+
+        return false;
     }
 }

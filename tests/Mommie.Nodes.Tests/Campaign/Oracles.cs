@@ -1,4 +1,5 @@
 using Mommie.Nodes.Tests.Snapshots;
+using Mommie.Testing.Random;
 using Xunit.Sdk;
 
 namespace Mommie.Nodes.Tests.Campaign;
@@ -13,12 +14,12 @@ internal static class Oracles
     /// <param name="model">The program.</param>
     /// <param name="built">Its C#.</param>
     /// <param name="count">Takes the name of each comparison and excuse.</param>
-    /// <param name="compared">Takes each run that was compared.</param>
+    /// <param name="recorder">Notes what the replays evaluate.</param>
     internal static string? Compare(
         Modelled model,
         Built built,
         Action<string> count,
-        Action<Schedule>? compared = null
+        Coverage.Recorder? recorder = null
     )
     {
         try
@@ -28,7 +29,7 @@ internal static class Oracles
             var program = new Generated(built.Program, model.Setting);
             return Enumerable
                 .Range(0, RunsPerProgram)
-                .Select(seed => Compare(model, program, seed, count, compared))
+                .Select(seed => Compare(model, program, seed, count, recorder ?? new()))
                 .FirstOrDefault(d => d != null);
         }
         catch (XunitException error)
@@ -47,7 +48,7 @@ internal static class Oracles
         Generated program,
         int seed,
         Action<string> count,
-        Action<Schedule>? compared
+        Coverage.Recorder recorder
     )
     {
         var run =
@@ -62,10 +63,8 @@ internal static class Oracles
         }
 
         count(run.Stopped is null ? "runs" : "runs that a failed ASSERT or an evaluation error stops");
-        if (NodeOracle.Compare(model, run, report, count) is { } difference)
+        if (NodeOracle.Compare(model, run, report, count, recorder) is { } difference)
             return $"{difference}\n{run.Describe()}";
-        if (report.Accepted)
-            compared?.Invoke(run);
         return run.KeepsKnowledge && report.Accepted ? new AssertionOracle(model, program, count).Compare(run) : null;
     }
 }

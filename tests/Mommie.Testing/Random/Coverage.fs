@@ -152,14 +152,6 @@ let pairsOf (recorder: Recorder) (program: Program) : (Construct * Position) seq
     at Position.ExternDefinition (model.Externs |> List.map _.Body)
     collector.Found
 
-/// Records what the reference semantics evaluates while it replays a trace of generated nodes.
-let observeReplay (recorder: Recorder) (program: Program) (trace: string) : unit =
-    match TraceFile.read "test.trace" trace with
-    | Ok recording ->
-        OpenRun.replay recorder.Observe program program.Models.Head recording ignore (fun _ _ -> None)
-        |> ignore
-    | Error diagnostics -> invalidArg (nameof trace) diagnostics.Head.Message
-
 /// The pairs that can occur in generated nodes.
 let nodePairs: (Construct * Position)[] =
     let isInNode (construct: Construct, position: Position) : bool =
