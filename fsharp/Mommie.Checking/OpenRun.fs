@@ -239,7 +239,7 @@ type private Replayer(started: Started, recording: Recording) =
             $"the trace does not tell what {a.Extern}({arguments}) answered: write it into 'answers' of the step")
 
     // The states after a step of the machine that is as told; otherwise what differs where least does.
-    let successors (move: Firing.StepId) (frontier: State list) (s: Step) : Result<State list, string list option> =
+    let matching (move: Firing.StepId) (frontier: State list) (s: Step) : Result<State list, string list option> =
         machine.Told <- believed s.Answers
         let next = Dictionary<uint64, State>()
         let mutable closest: string list option = None
@@ -271,6 +271,17 @@ type private Replayer(started: Started, recording: Recording) =
             Ok(List.ofSeq next.Values)
         else
             Error closest
+
+    // Trying every order of equal calls' results takes exponential time. It is needed only if the node ran a FOREACH in another order.
+    let successors (move: Firing.StepId) (frontier: State list) (s: Step) : Result<State list, string list option> =
+        machine.ToldInOrder <- true
+        let inOrder = matching move frontier s
+        machine.ToldInOrder <- false
+
+        if Result.isOk inOrder || s.Answers.Length < 2 then
+            inOrder
+        else
+            matching move frontier s
 
     let takeIn (frontier: State list) (s: Step) : State list =
         let node = telling.Principal s.Node

@@ -23,11 +23,16 @@ public sealed partial class CallNotes
     /// <summary>From now on answers are kept that are no names, and so do not tell their calls.</summary>
     public void KeepAnswers() => answers ??= [];
 
-    /// <summary>Takes the answers that were kept since the last time, each call with its answer once.</summary>
+    /// <summary>Takes the answers that were kept since the last time, each call once unless its answers differ.</summary>
     /// <returns>The calls, in their order.</returns>
     public IReadOnlyList<ExternCall> TakeAnswers()
     {
-        var taken = (answers ?? []).DistinctBy(a => (a.ToString(), a.Result)).ToList();
+        var results = (answers ?? []).ToLookup(a => a.ToString(), a => a.Result);
+        var varying = results.Where(call => call.Distinct().Skip(1).Any()).Select(call => call.Key).ToHashSet();
+        var listed = new HashSet<string>();
+        var taken = (answers ?? [])
+            .Where(a => a.ToString() is var call && (listed.Add(call) || varying.Contains(call)))
+            .ToList();
         answers?.Clear();
         return taken;
     }

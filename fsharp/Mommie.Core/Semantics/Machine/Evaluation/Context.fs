@@ -73,6 +73,9 @@ type Context(world: World, liar: Universe.Liar) =
     /// What the application answered, where a trace of a real run tells it: the function, its arguments, the answer.
     member val Told: struct (string * Value[] * Value)[] = [||] with get, set
 
+    /// Whether equal calls get their results in the order of `Told`, instead of in every order.
+    member val ToldInOrder: bool = false with get, set
+
     /// What a trace of a real run says that names of the trigger are bound to: matches with other records are not followed up.
     member val Sought: (string * Value) list = [] with get, set
 

@@ -263,11 +263,18 @@ type Compiler(world: World) =
                 | _ ->
                     match Array.filter (isSo args) ctx.Told with
                     | [||] -> answer ctx history args
+                    | [| struct (_, _, value) |] -> value
                     | told ->
-                        let struct (_, _, value) =
-                            told[if told.Length = 1 then 0 else ctx.Choose told.Length]
+                        let values = told |> Array.map (fun struct (_, _, value) -> value)
 
-                        value
+                        let candidates =
+                            if ctx.ToldInOrder then
+                                let earlier = ctx.Answers |> Seq.filter (isSo args) |> Seq.length
+                                [| values[min earlier (values.Length - 1)] |]
+                            else
+                                (set values).Items
+
+                        candidates[ctx.Choose candidates.Length]
 
     /// The answer of an EXTERN answered by a definition, a term or a kept choice.
     member private this.Meant(e: Extern, span: Span) : Context -> Value option -> Value[] -> Value =

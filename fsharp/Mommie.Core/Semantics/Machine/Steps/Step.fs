@@ -292,6 +292,11 @@ type Machine(started: Started) =
         with get () = ctx.Told
         and set (v: struct (string * Value[] * Value)[]) = ctx.Told <- v
 
+    /// See `Context.ToldInOrder`.
+    member _.ToldInOrder
+        with get (): bool = ctx.ToldInOrder
+        and set (v: bool) = ctx.ToldInOrder <- v
+
     /// What the trigger of the next step binds: see `Context.Sought`.
     member _.Sought
         with get () = ctx.Sought

@@ -44,14 +44,14 @@ type private Reader(world: World, text: string) =
 
     // Items up to the closing bracket; the opening one is read.
     let items (close: string) (item: int -> 'a) : 'a list =
-        let rec more i =
-            let x = item i
-            if taken ", " then x :: more (i + 1) else [ x ]
+        let rec more i before =
+            let all = item i :: before
+            if taken ", " then more (i + 1) all else List.rev all
 
         if taken close then
             []
         else
-            let all = more 0
+            let all = more 0 []
             need close
             all
 
