@@ -98,7 +98,7 @@ let rec translate (env: Env) (wanted: Type) (e: Expr) : CsExpr =
 
     let empty () = Member(TypeWord(cx.Type own), "Empty")
 
-    match e.Node with
+    match (DeadScopes.prune e).Node with
     | IntLiteral n when n < 0L -> Word("(" + string n + "L)")
     | IntLiteral n -> Word(string n + "L")
     | StringLiteral s -> Word(Names.quote s)

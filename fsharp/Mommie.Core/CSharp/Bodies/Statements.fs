@@ -35,6 +35,9 @@ let rec internal auditors (env: Env) (e: Expr) : CsExpr =
             ]
     | _ -> call auditorsType "Of" [ asPrincipals env e ]
 
+let private cited (p: Publish) : Citation list =
+    p.Citing |> List.filter (DeadScopes.citesNothing >> not)
+
 /// The evidence that a PUBLISH cites: for each pattern whether given knowledge has it.
 let rec private citations (env: Env) (c: Citation) : CsItem =
     match c with
@@ -180,6 +183,7 @@ let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement 
         | [], [] -> []
         | [], no -> [ place; CsStatement.If(Prefix("!", value condition), no, []) ]
         | yes, no -> [ place; CsStatement.If(value condition, yes, no) ]
+    | StatementNode.ForEach(b, _, _) when DeadScopes.isDead b -> []
     | StatementNode.ForEach(b, source, body) ->
         match block body with
         | [] -> []
@@ -202,7 +206,7 @@ let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement 
                         asPrincipals env p.Verifiers
                         auditors env p.Auditors
                         translate env (TRecord p.RecordType) p.Record
-                        CollectionOf(p.Citing |> List.map (sent env))
+                        CollectionOf(cited p |> List.map (sent env))
                     ]
             )
             yield! Watches.after env p
@@ -218,7 +222,7 @@ let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement 
                         asPrincipals env p.Verifiers
                         auditors env p.Auditors
                         translate env (TRecord p.RecordType) p.Record
-                        CollectionOf(p.Citing |> List.map (citations env))
+                        CollectionOf(cited p |> List.map (citations env))
                     ]
             )
         ]
