@@ -169,16 +169,33 @@ internal sealed class SimulationRunner(RunContext context)
             abandon.Token,
             () =>
             {
-                var result = Simulator.Run(
-                    system,
-                    options.Seed,
-                    options.Steps,
-                    made => context.Progress.Show($"{Words.Number(made)} of {Words.Number(options.Steps)} steps"),
-                    context.Cancel
-                );
+                var result = RunSeeds(system, options, source);
                 return (result, result.Failure?.Trace(source.Path, source.Text));
             }
         );
+    }
+
+    private SimulationResult RunSeeds(SimulatedSystem system, SimulationOptions options, SourceText source)
+    {
+        try
+        {
+            return Simulator.Run(
+                system,
+                options.Seed,
+                options.Steps,
+                made => context.Progress.Show($"{Words.Number(made)} of {Words.Number(options.Steps)} steps"),
+                context.Cancel
+            );
+        }
+        catch (NodeStoppedException e)
+        {
+            throw new InputException(
+                "MOM6006",
+                source.Path,
+                e.Message,
+                "Change that initial value, or the deployment's constants."
+            );
+        }
     }
 
     // If several INPUTs are called at random, or a file scripts a one-shot protocol, a call without an OUTPUT is normal.

@@ -125,7 +125,14 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     public void Start(TimeSpan now)
     {
         Now = now;
-        Initialise();
+        try
+        {
+            Initialise();
+        }
+        catch (Exception e) when (HasNoValue(e))
+        {
+            throw new NodeStoppedException($"an initial value of {Me} is undefined (line {Line}): {e.Message}", e);
+        }
     }
 
     /// <inheritdoc/>
