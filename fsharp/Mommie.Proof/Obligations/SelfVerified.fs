@@ -103,11 +103,33 @@ let private explain (ctx: Context) (site: Site) (a: Term) (evidence: (Line * Use
                 $"Add `{setName ctx.Program site.Role} -> * : RSA;` under [Non-repudiation]: anyone can check a signature."
     }
 
-let private transferOne (ctx: Context) (site: Site) (a: Term) (evidence: (Line * Use) option) : Obligation =
+/// The cases in which the issuer authenticates its own copy by a token that others can check too.
+let private sharedTokens (ctx: Context) (site: Site) : Formula list =
+    let isCheckedByOthers (u: Use) : bool =
+        match u.Mechanism.Evidence with
+        | Token(_, check) ->
+            check.HeldBy
+            |> List.exists (fun p -> List.contains p [ Party.Anyone; Party.Auditor; Party.Group ])
+        | OnChannel
+        | Attested _
+        | AttestedBySet _ -> false
+
+    [
+        for line, uses in authLines ctx do
+            if concerns ctx site line && isCheckedByOthers uses.Head then
+                isFirst (authOnly ctx) line claimed.Issuer claimed.Issuer claimed.Type
+    ]
+
+let private transferOne
+    (ctx: Context)
+    (site: Site)
+    (a: Term)
+    (evidence: (Line * Use) option)
+    (about: string, conditions: Formula list)
+    : Obligation =
     let lines = List.map fst ctx.Deployment.NonRepudiation
 
-    let line, about =
-        Option.map fst evidence, evidence |> Option.fold (fun _ (_, u) -> u.Text) ""
+    let line = Option.map fst evidence
 
     let claim =
         $"an honest issuer that is the only verifier of its {site.Record} can convince every honest auditor"
@@ -126,7 +148,7 @@ let private transferOne (ctx: Context) (site: Site) (a: Term) (evidence: (Line *
             constant "convinced" "Bool"
             honestPart claimed.Issuer
             honestPart a
-            under applies matches
+            under applies (conj (matches :: conditions))
             yield! Option.toList (Option.map (convinces a) evidence)
             negated (neg convinced)
         ]
@@ -148,6 +170,20 @@ let private transferOne (ctx: Context) (site: Site) (a: Term) (evidence: (Line *
         Explain = explain ctx site a evidence
     }
 
+/// Without a line for the auditor, the only evidence is the token of the issuer's own copy.
+let private transferUncovered (ctx: Context) (site: Site) (a: Term) : Obligation list =
+    match sharedTokens ctx site with
+    | [] -> [ transferOne ctx site a None ("", []) ]
+    | shared ->
+        [
+            transferOne ctx site a None ("", [ neg (disj shared) ])
+            { transferOne ctx site a None ("by the issuer's own token", [ disj shared ]) with
+                Unsupported =
+                    Some
+                        "not yet supported: an [Authentication] token as evidence for a statement that only its issuer verifies"
+            }
+        ]
+
 /// Whether a NODE that the issuer may run cites the site's record type.
 let private isCitedByIssuer (ctx: Context) (site: Site) : bool =
     Sites.citing ctx.Program site.Record
@@ -159,10 +195,10 @@ let transfer (ctx: Context) (site: Site) : Obligation list =
         if isCitedByIssuer ctx site then
             // Citations go to principals that the deployment knows.
             for a in List.except [ Outsider ] (auditorsOf site) do
-                transferOne ctx (selfVerified site) a None
+                yield! transferUncovered ctx (selfVerified site) a
 
                 for line, uses in ctx.Deployment.NonRepudiation do
                     if concerns ctx site line then
-                        transferOne ctx (selfVerified site) a (Some(line, uses.Head))
+                        transferOne ctx (selfVerified site) a (Some(line, uses.Head)) (uses.Head.Text, [])
     ]
     |> List.map marked

@@ -320,6 +320,9 @@ let private apartFromSigned
             for l, own in authLines ctx do
                 if concerns ctx site l && List.forall isAcceptedSignature own then
                     isFirst (authOnly ctx) l claimed.Issuer v claimed.Type
+            for l, own in ctx.Deployment.NonRepudiation do
+                if concerns ctx site l && List.forall isAcceptedSignature own then
+                    conj [ isAuditor ctx site v; isFirst [] l claimed.Issuer v claimed.Type ]
         ]
 
     if
