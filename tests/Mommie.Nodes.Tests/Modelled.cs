@@ -71,7 +71,21 @@ internal sealed class Modelled
         return plan.Problems.IsEmpty
             && Start.start(plan) is { IsOk: true } started
             && Start.assumptions(started.ResultValue).IsEmpty
-            && Start.placements(started.ResultValue).IsOk;
+            && Start.placements(started.ResultValue) is { IsOk: true } placements
+            && HasInitialValues(started.ResultValue, placements.ResultValue);
+    }
+
+    private static bool HasInitialValues(Start.Started started, FSharpList<Tuple<Value.Value, Value.Value>> placements)
+    {
+        try
+        {
+            Start.initial(started, placements, Microsoft.FSharp.Core.FuncConvert.FromAction((Value.Value[] _) => { }));
+            return true;
+        }
+        catch (World.NoValue)
+        {
+            return false;
+        }
     }
 
     /// <summary>A program with each of its MODELs.</summary>

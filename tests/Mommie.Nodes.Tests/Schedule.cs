@@ -29,6 +29,7 @@ internal sealed partial class Schedule : INodeWitness
     private readonly CallNotes twinNotes = new();
     private readonly List<TraceStep> steps = [];
     private readonly List<ObservedFiring> firings = [];
+    private readonly HashSet<(Principal Node, Principal Issuer, object Record)> arrived = [];
     private TimeSpan now;
     private long firingsBefore;
 
@@ -86,6 +87,9 @@ internal sealed partial class Schedule : INodeWitness
 
     /// <summary>Where and when each step of the trace happened.</summary>
     internal IReadOnlyList<TraceStep> Steps => steps;
+
+    /// <summary>The record types of which a node has taken in an issuer's record more than once.</summary>
+    internal HashSet<(string Node, string Record)> Repeated { get; } = [];
 
     /// <summary>The firings of all nodes, in order.</summary>
     internal IReadOnlyList<ObservedFiring> Observed => firings;
@@ -182,6 +186,8 @@ internal sealed partial class Schedule : INodeWitness
     private void TraceHeld(Principal node, Statement statement)
     {
         trace.Held(node, statement);
+        if (!arrived.Add((node, statement.Issuer, statement.Record)))
+            Repeated.Add((node.Name, statement.Record.GetType().Name));
         steps.Add(new(node, now, null));
     }
 

@@ -18,11 +18,11 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
     internal string? Compare(Schedule run)
     {
         var applications = run.Cores.ToDictionary(core => core.Me, _ => NewApplication(run.Notes));
-        var roles = run.Cores.ToDictionary(core => core.Me, core => core.Role);
+        var cores = run.Cores.ToDictionary(core => core.Me);
         foreach (var observed in run.Observed.Take(MaxFirings))
         {
             var me = observed.Firing.Node;
-            if (Compare(roles[me], observed, applications[me]) is { } difference)
+            if (Compare(cores[me], observed, applications[me]) is { } difference)
                 return difference;
         }
 
@@ -67,9 +67,17 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
 
     private static string Pascal(string name) => char.ToUpperInvariant(name[0]) + name[1..];
 
-    private string? Compare(string role, ObservedFiring observed, Application? application)
+    // Assertions allow the result of every order of such a loop, and a mutant may be one of them.
+    private bool LoopsOverSet(string role, string transition)
     {
-        var firing = observed.Firing;
+        var node = model.Tree.Nodes.Single(n => n.Role == role);
+        var body = node.Transitions.FirstOrDefault(t => t.Name == transition)?.Body ?? node.Init!.Value;
+        return Walk.statements(body).Any(s => s.Node is Tree.StatementNode.ForEach { Item2.Type.IsTSeq: false });
+    }
+
+    private string? Compare(NodeCore core, ObservedFiring observed, Application? application)
+    {
+        var (role, firing) = (core.Role, observed.Firing);
         var body = program.TypeNamed(role + (firing.Transition == "INIT" ? "Init" : firing.Transition));
         var bindings = firing.Bindings.Select(b => b.Value).ToArray();
 
@@ -79,7 +87,13 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
             RunSpec(body, Recorder(role, firing.Node, firing.Before, observed.Knowledge, application), bindings) is
             { } error
         )
-            return $"assertions reject {firing.Transition}: {error}";
+        {
+            // A node treats an undefined pattern as no match. Assertions report it, as `verify` does.
+            if (error is RunDiverged || core.Counters.Errors == 0)
+                return $"assertions reject {firing.Transition}: {error.Message}";
+            count("firings excused: a pattern is undefined");
+            return null;
+        }
 
         var calls = application?.Calls.ToList() ?? [];
         BodyAssertionException? Check(NodeFiring effects)
@@ -97,8 +111,11 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
             return $"assertions reject {firing.Transition}: {rejection.Message}";
         foreach (var (name, mutant) in Mutants(firing))
         {
-            count("mutants that assertions reject");
-            if (Check(mutant) is null)
+            if (Check(mutant) is not null)
+                count("mutants that assertions reject");
+            else if (LoopsOverSet(role, firing.Transition))
+                count("mutants excused: another order of a FOREACH may give them");
+            else
                 return $"assertions accept {firing.Transition} without {name}";
         }
 
@@ -131,7 +148,7 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
     }
 
     // Why the body spec does not run to its end, or null.
-    private static string? RunSpec(Type body, NodeRecorder recorder, object[] bindings)
+    private static Exception? RunSpec(Type body, NodeRecorder recorder, object[] bindings)
     {
         try
         {
@@ -141,7 +158,7 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
         }
         catch (Exception error) when (error is RunDiverged || NodeCore.HasNoValue(error))
         {
-            return error.Message;
+            return error;
         }
     }
 

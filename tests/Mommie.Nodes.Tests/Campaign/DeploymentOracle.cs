@@ -158,13 +158,16 @@ internal sealed class DeploymentOracle(
             if (unnamed != Unnamed[0])
                 yield return system;
         }
+
+        if (one.Roles.Any(r => r.IsOpen) && SystemOf(tree, Unnamed[0], addsChiefs: false) is { } withoutChiefs)
+            yield return withoutChiefs;
     }
 
     private SimulatedSystem SystemOf(Plan plan) => new(program, plan, new(null, []), null);
 
-    private SimulatedSystem? SystemOf(DeploymentTree.Deployment tree, int unnamed)
+    private SimulatedSystem? SystemOf(DeploymentTree.Deployment tree, int unnamed, bool addsChiefs = true)
     {
-        var options = new PlanOptions { Members = Deployments.members(one, unnamed), Simulated = true };
+        var options = new PlanOptions { Members = Deployments.members(one, unnamed, addsChiefs), Simulated = true };
         return Planner.OfProved(new(File, ""), typed, program.Hash, tree, options) is { IsOk: true } plan
             ? SystemOf(Preparation.HashedPlan(plan.ResultValue, []))
             : null;

@@ -75,6 +75,21 @@ public sealed class DeploymentRegressionTests
             "[Authentication] * <-> * : ED25519; [Non-repudiation] * -> * : ED25519, HMAC-SHA256;",
             "undecided"
         ),
+        ["the verifier requires that signature as an auditor"] = new(
+            "",
+            "PUBLISH [ME, B, B] X(1);",
+            """
+            b_1 : Beta; b_2 : Beta; [Authentication] * <-> * : HMAC-SHA256;
+            [Non-repudiation] A -> b_1 : ED25519, HMAC-SHA256; * -> * : ED25519;
+            """,
+            "undecided"
+        ),
+        ["the issuer signs its own copy, and cites it"] = new(
+            "",
+            "PUBLISH [ME, ME, B] X(1); PUBLISH [ME, B, NOONE] X(2) CITING [_, _, B] X;",
+            "[Authentication] * <-> * : ED25519;",
+            "undecided"
+        ),
         ["a MAC is an alternative for evidence, and the verifier has no signature"] = new(
             Byzantine,
             "PUBLISH [ME, B, A] X(1);",

@@ -29,9 +29,9 @@ internal static class NodeOracle
         if (!report.Accepted)
         {
             var refusal = report.Diagnostics[^1].Message;
-            if (!CountsRetired(model.Tree, refusal))
+            if (ExcuseOfRefusal(model.Tree, run, refusal) is not { } reason)
                 return $"not a run of the program: {refusal}";
-            count("runs excused: a quorum counts the retired statements that its node keeps");
+            count($"runs excused: {reason}");
             return null;
         }
 
@@ -59,6 +59,23 @@ internal static class NodeOracle
             .Concat(ofTransitions.SelectMany(looks => looks.Item2))
             .Any(look => look.Pattern.Record == record && !look.Sense.IsPositive);
     }
+
+    private static string? ExcuseOfRefusal(Tree.Program program, Schedule run, string refusal) =>
+        refusal.Contains("the range has more than a million members") ? "a range exceeds the checker's limit"
+        : CountsRetired(program, refusal) ? "a quorum counts the retired statements that its node keeps"
+        : UsesLateCopy(program, run, refusal) ? "a trigger uses a late copy of a retired statement, which is an error"
+        : null;
+
+    private static bool UsesLateCopy(Tree.Program program, Schedule run, string refusal) =>
+        program.Nodes.Any(node =>
+            node.Transitions.Any(t =>
+                run.Repeated.Any(copy =>
+                    refusal.Contains($" {copy.Node}: {t.Name},")
+                    && t.When.Any(p => p.Record == copy.Record)
+                    && Retired(node).Contains(copy.Record)
+                )
+            )
+        );
 
     private static bool CountsRetired(Tree.Program program, string refusal) =>
         program.Nodes.Any(node =>

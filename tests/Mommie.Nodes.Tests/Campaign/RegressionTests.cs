@@ -23,6 +23,12 @@ public sealed class RegressionTests
         ["a quorum's own set in a KNOWN"] =
             "TRANSITION Go WHERE KNOWN [q P >= 1, ME, NOONE] Vote {{ n == COUNT(q); }} @@{ last <- 1; @@}",
         ["FOR over an empty literal"] = "TRANSITION Go FOR Peer p IN {} @@{ last <- 1; @@}",
+        ["a name without values in a CITING"] =
+            "TRANSITION Go @@{ PUBLISH [ME, P, NOONE] Done() CITING FORALL x IN {} : [_, ME, P] Vote {{ WHERE x => x; }}; @@}",
+        ["a name without values in expressions"] = """
+            TRANSITION Go WHERE (FORALL x IN {} : !x) && { (IF y THEN 1 ELSE 2) | y IN {} } != {1} && MAP{ z: !z | z IN {} } != MAP{TRUE: TRUE}
+            @@{ FOREACH (w IN {}) { IF (w) { last <- 2; } } last <- IF last < 9 THEN 1 ELSE LET c = (CHOOSE u IN {} : !u) : IF c THEN 3 ELSE 4; @@}
+            """,
         ["a KNOWN after the body's own PUBLISH"] =
             "TRANSITION Go @@{ PUBLISH [ME, P, NOONE] Done(); IF (KNOWN [ME, ME, NOONE] Done) { last <- 1; } @@}",
         ["a KNOWN inside a CITING"] = """
@@ -75,6 +81,38 @@ public sealed class RegressionTests
         node.At(0.7).Call("next()");
         Assert.Empty(node.At(1.2).Outputs);
         Assert.Equal(["late()"], node.At(1.8).Outputs);
+    }
+
+    [Fact(Timeout = 120_000)]
+    public Task A_body_with_many_equal_EXTERN_calls_replays_quickly() =>
+        Task.Run(
+            () =>
+            {
+                var body =
+                    "TRANSITION Go @@{ FOREACH (i IN 1 .. 60) { Bool b <- toss(); IF (b) { last <- last + 1; } } @@}";
+                var text = Text("Tosses", body, init: "").Replace("DURATION d;", "EXTERN Bool toss();");
+                var model = Modelled.Of(text).Single();
+                Assert.Null(Oracles.Compare(model, Batch.Build([model])[0], _ => { }));
+            },
+            TestContext.Current.CancellationToken
+        );
+
+    [Fact]
+    public void A_trace_with_a_large_set_replays()
+    {
+        var text = Text("Large", "TRANSITION Go @@{ many <- 1 .. 200000; @@}", init: "");
+        var model = Modelled.Of(text.Replace("INPUT next();", "VAR SET<Int> many <- {};")).Single();
+        var run = new Schedule(new(Batch.Build([model])[0].Program!, model.Setting), model, 0);
+        Assert.True(run.Run(0).Replay().Accepted);
+    }
+
+    [Fact]
+    public void A_node_names_the_line_of_an_undefined_initial_value()
+    {
+        var text = Text("Undefined", "", init: "").Replace("last <- 0", "last <- 1 / (COUNT(P) - 2)");
+        var program = Generated.Of(text, "P=p1 p2");
+        var stop = Assert.Throws<Runtime.Nodes.NodeStoppedException>(() => new SingleNode(program, "p1"));
+        Assert.Equal("an initial value of p1 is undefined (line 8): division by zero", stop.Message);
     }
 
     [Fact]

@@ -178,17 +178,28 @@ let private caseOf (seed: int) (count: int) (publishesEverything: bool) (program
 let generate (seed: int) (count: int) : Case option =
     let publishesEverything = seed % 2 = 0
 
-    (if publishesEverything then
-         Publishers.generate seed
-     else
-         Programs.generate seed)
-    |> Programs.typed
-    |> Result.toOption
+    let text =
+        if publishesEverything then
+            Publishers.generate seed
+        else
+            Programs.generate seed
+
+    // A range of millions takes a second to build, and the attacks evaluate it thousands of times.
+    Some text
+    |> Option.filter (fun program -> not (program.Contains "2000000"))
+    |> Option.bind (Programs.typed >> Result.toOption)
     |> Option.map (caseOf seed count publishesEverything)
 
-/// The sizes of the roles by set name, with this many unnamed members where ASSUME allows them.
-let members (case: Case) (unnamed: int) : System.Collections.Generic.IReadOnlyDictionary<string, int> =
+/// The sizes of the roles by set name, with this many unnamed members where ASSUME allows them. Those of Alpha are Chiefs too
+/// if `addsChiefs`.
+let members
+    (case: Case)
+    (unnamed: int)
+    (addsChiefs: bool)
+    : System.Collections.Generic.IReadOnlyDictionary<string, int> =
     readOnlyDict
         [
-            for role in case.Roles -> role.Set, role.Named + (if role.IsOpen then unnamed else 0)
+            for role in case.Roles do
+                let grows = role.IsOpen && (addsChiefs || role.Set <> "C")
+                role.Set, role.Named + (if grows then unnamed else 0)
         ]

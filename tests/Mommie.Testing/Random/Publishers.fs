@@ -127,13 +127,24 @@ let private publications (site: Site) : string list =
     let auditors =
         choices.Weighted [ 6, "NOONE"; 1, "ANYONE"; 2, verifiers; 2, slot site; 3, audience ]
 
-    [
+    let source =
         transition site "" $"PUBLISH [ME, {verifiers}, {auditors}] {record}(1);"
+
+    [
+        source
         if auditors = audience && choices.Chance 70 then
-            transition
-                site
-                $"WHEN [_, ME, {audience}] {record} held"
-                $"PUBLISH [ME, {audience}, NOONE] Z(1) CITING [_, _, {audience}] {record};"
+            // Each cited type has its own carrier, so that a missing citation can be attributed.
+            let carrier = $"Z({List.findIndex ((=) record) records + 1})"
+
+            let citing =
+                transition
+                    site
+                    $"WHEN [_, ME, {audience}] {record} held"
+                    $"PUBLISH [ME, {audience}, NOONE] {carrier} CITING [_, _, {audience}] {record};"
+
+            // It would never fire if the constants disable the source.
+            if not (source.Contains "AUDITED" || source.Contains "COUNT(B)") then
+                citing
     ]
 
 let private node (site: Site) (set: string) (count: int) : string list =
