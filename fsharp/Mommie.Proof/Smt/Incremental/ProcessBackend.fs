@@ -36,8 +36,18 @@ let rec private readValue (bound: Map<string, ModelValue>) (answer: SExpression)
 
 /// Owns the process.
 type Backend(solver: Process, signature: Signature) =
+    // z3 spreads a limit that is set at (push) over all checks in that scope, so it is set around each check instead.
+    let limitOn, limitOff =
+        match
+            solver.StartInfo.ArgumentList
+            |> Seq.tryFind _.StartsWith("rlimit=", StringComparison.Ordinal)
+        with
+        | Some argument -> $"(set-option :{argument.Replace('=', ' ')})\n", "\n(set-option :rlimit 0)\n"
+        | None -> "", ""
+
     let pending =
         StringBuilder("(set-option :produce-models true)\n(set-option :produce-unsat-assumptions true)\n")
+            .Append(limitOff)
             .Append(preamble signature)
             .Append("(push 1)\n")
 
@@ -78,14 +88,13 @@ type Backend(solver: Process, signature: Signature) =
         member _.Check(assumptions: Node list) : Answer =
             let literals = assumptions |> List.map writer.Text |> String.concat " "
 
-            match
-                ask (
-                    if assumptions.IsEmpty then
-                        "(check-sat)"
-                    else
-                        $"(check-sat-assuming ({literals}))"
-                )
-            with
+            let check =
+                if assumptions.IsEmpty then
+                    "(check-sat)"
+                else
+                    $"(check-sat-assuming ({literals}))"
+
+            match ask (limitOn + check + limitOff) with
             | Token "sat" -> Sat
             | Token "unsat" -> Unsat
             | Token("unknown" | "timeout") -> Unknown "the solver says unknown"
