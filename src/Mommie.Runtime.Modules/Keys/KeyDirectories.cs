@@ -8,11 +8,13 @@ namespace Mommie.Runtime.Modules.Keys;
 /// <summary>Makes the directories that principals start with.</summary>
 public static class KeyDirectories
 {
+    private const string StagingPrefix = ".mommie-";
     private const UnixFileMode OnlyOwner = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <summary>
     /// Makes new keys and a new epoch for a plan, and a directory for each principal: the plan, its own secrets, the public keys
-    /// of all, and nothing else. They are written beside the directory and renamed: it is there whole, or not at all.
+    /// of all, and nothing else. Each is written under another name and renamed. An existing directory is filled, since it may
+    /// be a mount point, a link or private.
     /// </summary>
     /// <param name="plan">The plan; its epoch and its hash are replaced.</param>
     /// <param name="directory">Where the directories of the principals go.</param>
@@ -26,7 +28,8 @@ public static class KeyDirectories
         }
 
         var target = Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory));
-        var beside = $"{target}.{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4))}";
+        var suffix = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4));
+        var beside = Directory.Exists(target) ? Path.Combine(target, StagingPrefix + suffix) : $"{target}.{suffix}";
         try
         {
             if (Refusal(target, overwrite) is { } refusal)
@@ -73,20 +76,45 @@ public static class KeyDirectories
             return;
         }
 
-        Directory.Move(target, beside + ".old");
+        Directory.CreateDirectory(beside + ".old");
+        var moves = Contents(target)
+            .Select(old => (From: old, To: Path.Combine(beside + ".old", Path.GetFileName(old))))
+            .Concat(
+                Contents(beside + ".new").Select(made => (From: made, To: Path.Combine(target, Path.GetFileName(made))))
+            )
+            .ToList();
+        var done = 0;
         try
         {
-            Directory.Move(beside + ".new", target);
+            for (; done < moves.Count; done++)
+            {
+                Directory.Move(moves[done].From, moves[done].To);
+            }
         }
         catch
         {
-            Directory.Move(beside + ".old", target);
+            while (done-- > 0)
+            {
+                Directory.Move(moves[done].To, moves[done].From);
+            }
+
+            Directory.Delete(beside + ".old");
             throw;
         }
 
-        Disk.SyncDirectory(Path.GetDirectoryName(target)!);
+        Disk.SyncDirectory(target);
         Delete(beside + ".old");
     }
+
+    // Without what a file system or an interrupted run has left there.
+    private static IEnumerable<string> Contents(string directory) =>
+        Directory
+            .EnumerateFileSystemEntries(directory)
+            .Where(entry =>
+                Path.GetFileName(entry) is var name
+                && name != KeyFiles.LostAndFound
+                && !name.StartsWith(StagingPrefix, StringComparison.Ordinal)
+            );
 
     private static void CreateDurably(string directory)
     {
@@ -113,7 +141,7 @@ public static class KeyDirectories
             return $"{target} is a file";
         }
 
-        if (!Directory.Exists(target) || !Directory.EnumerateFileSystemEntries(target).Any())
+        if (!Directory.Exists(target) || !Contents(target).Any())
         {
             return null;
         }
@@ -123,9 +151,7 @@ public static class KeyDirectories
             return $"{target} is there already, and what it holds would be lost";
         }
 
-        var other = Directory
-            .EnumerateFileSystemEntries(target)
-            .FirstOrDefault(e => !File.Exists(Path.Combine(e, KeyFiles.Plan)));
+        var other = Contents(target).FirstOrDefault(e => !File.Exists(Path.Combine(e, KeyFiles.Plan)));
         return other is null ? null : $"{target} is not replaced: {other} is no directory of a principal";
     }
 

@@ -30,6 +30,9 @@ internal static class KeyFiles
     /// <summary>The authority that signed everybody's certificate.</summary>
     public const string Authority = "authority.crt";
 
+    /// <summary>A directory of root's at the top of every ext4 volume.</summary>
+    public const string LostAndFound = "lost+found";
+
     private const string PrivateLabel = "PRIVATE KEY";
     private const string PublicLabel = "PUBLIC KEY";
 

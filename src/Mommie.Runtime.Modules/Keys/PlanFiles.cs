@@ -10,7 +10,15 @@ internal static class PlanFiles
     /// <exception cref="IOException">The path cannot be listed.</exception>
     /// <exception cref="UnauthorizedAccessException">The user may not list it.</exception>
     public static IReadOnlyList<string> DirectoriesAt(string path) =>
-        HasPlan(path) ? [path] : [.. Directory.GetDirectories(path).Where(HasPlan).Order(StringComparer.Ordinal)];
+        HasPlan(path)
+            ? [path]
+            :
+            [
+                .. Directory
+                    .GetDirectories(path)
+                    .Where(d => Path.GetFileName(d) != KeyFiles.LostAndFound && HasPlan(d))
+                    .Order(StringComparer.Ordinal),
+            ];
 
     /// <summary>Reads a plan, and refuses one that was edited by hand. Throws what <see cref="File.ReadAllBytes"/> throws.</summary>
     public static bool TryRead(string file, [NotNullWhen(true)] out Plan? plan, [NotNullWhen(false)] out string? error)

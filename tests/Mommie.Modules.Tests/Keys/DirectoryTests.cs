@@ -90,6 +90,20 @@ public sealed class DirectoryTests : IDisposable
     }
 
     [Fact]
+    public void An_empty_volume_behind_a_link_is_filled_and_not_replaced()
+    {
+        var volume = Path.Combine(place, "volume");
+        Directory.CreateDirectory(Path.Combine(volume, "lost+found"));
+        Directory.CreateSymbolicLink(Keys, volume);
+        Assert.Null(KeyDirectories.Create(Mixed, Keys));
+        Assert.Equal(volume, new DirectoryInfo(Keys).LinkTarget);
+        Assert.Equal(
+            Mixed.Principals.Select(p => p.Name).Append("lost+found").Order(),
+            Directory.GetFileSystemEntries(volume).Select(Path.GetFileName).Order()
+        );
+    }
+
+    [Fact]
     public void A_directory_is_started_once()
     {
         Assert.Null(KeyDirectories.Create(Mixed, Keys));
