@@ -94,8 +94,7 @@ public sealed class RenderingTests
                     result.GetProperty("ruleId").GetString(),
                     rules[index.GetInt32()].GetProperty("id").GetString()
                 );
-            if (!result.TryGetProperty("locations", out var locations))
-                continue;
+            var locations = result.GetProperty("locations");
             var physical = locations[0].GetProperty("physicalLocation");
             Assert.True(
                 Uri.IsWellFormedUriString(
@@ -281,6 +280,24 @@ public sealed class RenderingTests
         Assert.Equal(first, Render(format, r => r.Verification(Samples.Whole)));
         Assert.DoesNotContain('\r', first);
         Assert.EndsWith("\n", first);
+    }
+
+    [Fact]
+    public void Sarif_escapes_an_absolute_path_and_has_no_result_without_a_location()
+    {
+        Diagnostic At(string file) =>
+            Diagnostic.Create("MOM8009", Severity.Error, SourceSpan.WholeFile(file), "x", null);
+        var run = Json("sarif", r => r.Diagnostics([At("/a%41/B.mommie"), At("")], ExitCode.Input)).GetProperty("runs")[
+            0
+        ];
+        Assert.Contains(
+            "file:///a%2541/B.mommie",
+            Assert.Single(run.GetProperty("results").EnumerateArray()).GetRawText()
+        );
+        Assert.Contains(
+            "MOM8009",
+            run.GetProperty("invocations")[0].GetProperty("toolExecutionNotifications")[0].GetRawText()
+        );
     }
 
     [Fact]

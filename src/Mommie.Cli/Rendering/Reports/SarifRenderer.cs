@@ -86,11 +86,12 @@ internal sealed class SarifRenderer(TextWriter output) : IRenderer
                 json.WriteStartObject();
                 json.WriteBoolean("executionSuccessful", code is ExitCode.Ok or ExitCode.Refuted or ExitCode.Undecided);
                 json.WriteNumber("exitCode", (int)code);
+                WriteNotifications(json, [.. findings.Select(f => f.Diagnostic).Where(d => d.Span.File.Length == 0)]);
                 json.WriteEndObject();
                 json.WriteEndArray();
                 json.WriteString("columnKind", "utf16CodeUnits");
                 json.WriteStartArray("results");
-                foreach (var finding in findings)
+                foreach (var finding in findings.Where(f => f.Diagnostic.Span.File.Length > 0))
                     WriteResult(json, finding, rules);
                 json.WriteEndArray();
                 json.WriteEndObject();
@@ -122,6 +123,34 @@ internal sealed class SarifRenderer(TextWriter output) : IRenderer
         json.WriteEndObject();
     }
 
+    private static string LevelOf(Diagnostic d) =>
+        d.Severity switch
+        {
+            Severity.Error => "error",
+            Severity.Warning => "warning",
+            _ => "note",
+        };
+
+    // GitHub rejects a whole upload for one result without a location.
+    private static void WriteNotifications(Utf8JsonWriter json, List<Diagnostic> diagnostics)
+    {
+        if (diagnostics.Count == 0)
+            return;
+        JsonRenderer.List(
+            json,
+            "toolExecutionNotifications",
+            diagnostics,
+            d =>
+            {
+                json.WriteStartObject("associatedRule");
+                json.WriteString("id", d.Code);
+                json.WriteEndObject();
+                json.WriteString("level", LevelOf(d));
+                Message(json, "message", Words.WithMend(d));
+            }
+        );
+    }
+
     private static void WriteResult(Utf8JsonWriter json, Finding finding, IReadOnlyList<Explanation> rules)
     {
         var d = finding.Diagnostic;
@@ -130,23 +159,12 @@ internal sealed class SarifRenderer(TextWriter output) : IRenderer
         var index = rules.Select(r => r.Code).ToList().IndexOf(d.Code);
         if (index >= 0)
             json.WriteNumber("ruleIndex", index);
-        json.WriteString(
-            "level",
-            d.Severity switch
-            {
-                Severity.Error => "error",
-                Severity.Warning => "warning",
-                _ => "note",
-            }
-        );
+        json.WriteString("level", LevelOf(d));
         Message(json, "message", Words.WithMend(d));
-        if (d.Span.File.Length > 0)
-        {
-            json.WriteStartArray("locations");
-            // Code scanning of GitHub wants a region of every result: what concerns a whole file stands at its beginning.
-            WriteLocation(json, d.Span.StartLine > 0 ? d.Span : new SourceSpan(d.Span.File, 1, 1, 1, 1), null);
-            json.WriteEndArray();
-        }
+        json.WriteStartArray("locations");
+        // Code scanning of GitHub wants a region of every result: what concerns a whole file stands at its beginning.
+        WriteLocation(json, d.Span.StartLine > 0 ? d.Span : new SourceSpan(d.Span.File, 1, 1, 1, 1), null);
+        json.WriteEndArray();
 
         if (d.Related.Count > 0)
         {
@@ -256,8 +274,10 @@ internal sealed class SarifRenderer(TextWriter output) : IRenderer
     }
 
     // A relative path is a relative reference; an absolute one becomes a file URI.
-    private static string Uri(string path) =>
-        Path.IsPathRooted(path)
-            ? new Uri(path).AbsoluteUri
-            : string.Join('/', path.Replace('\\', '/').Split('/').Select(System.Uri.EscapeDataString));
+    private static string Uri(string path)
+    {
+        var root = Path.GetPathRoot(path) ?? "";
+        var segments = path[root.Length..].Replace('\\', '/').Split('/').Select(System.Uri.EscapeDataString);
+        return (root.Length > 0 ? new Uri(root).AbsoluteUri : "") + string.Join('/', segments);
+    }
 }
