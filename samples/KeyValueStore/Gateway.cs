@@ -39,6 +39,9 @@ internal sealed class Gateway(IStoreClient client, int replicas)
         // No handler blocks, so none needs a hand-over to another thread.
         builder.WebHost.UseSockets(sockets => sockets.UnsafePreferInlineScheduling = true);
 
+        // Each byte of a key may be escaped as three.
+        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Limits.MaxRequestLineSize = 4 * MaxKeyBytes);
+
         // While this category is on at any level, every request starts an Activity.
         builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
         AddClient(
@@ -99,6 +102,13 @@ internal sealed class Gateway(IStoreClient client, int replicas)
             ? Say(StatusCodes.Status400BadRequest, "neither a key nor a value contains a NUL")
         : null;
 
+    // Ignoring these headers would overwrite a value that the caller meant to keep (RFC 9110, 13.1 and 14.5).
+    private static Response? Unsupported(IHeaderDictionary headers) =>
+        headers.ContentRange.Count > 0 ? Say(StatusCodes.Status400BadRequest, "a PUT stores a whole value, not a range")
+        : headers.IfMatch.Count + headers.IfNoneMatch.Count + headers.IfUnmodifiedSince.Count > 0
+            ? Say(StatusCodes.Status501NotImplemented, "conditional writes are not supported; nothing was stored")
+        : null;
+
     private static Response Say(int status, string sentence) => new(status, Encoding.UTF8.GetBytes(sentence + "\n"));
 
     // False if the host stops first, or the service will never answer.
@@ -136,7 +146,9 @@ internal sealed class Gateway(IStoreClient client, int replicas)
             return;
         }
 
-        var (status, body) = await AnswerAsync(KeyOf(request), isPut ? await BodyOfAsync(request) : null);
+        var (status, body) =
+            (isPut ? Unsupported(request.Headers) : null)
+            ?? await AnswerAsync(KeyOf(request), isPut ? await BodyOfAsync(request) : null);
         response.StatusCode = status;
         response.ContentType = "text/plain; charset=utf-8";
         response.ContentLength = body.Length;

@@ -69,6 +69,12 @@ public sealed class StoreTests
         Assert.Equal((HttpStatusCode.NotFound, "there is nothing under this key\n"), await GetAsync(http, "colour"));
         Assert.Equal((HttpStatusCode.OK, "stored\n"), await PutAsync(http, "colour", "red"));
         Assert.Equal((HttpStatusCode.OK, "red"), await GetAsync(http, "colour"));
+        using var conditional = new HttpRequestMessage(HttpMethod.Put, "colour")
+        {
+            Headers = { { "If-None-Match", "*" } },
+        };
+        Assert.Equal(HttpStatusCode.NotImplemented, (await http.SendAsync(conditional, Cancel)).StatusCode);
+        Assert.Equal(HttpStatusCode.OK, (await PutAsync(http, new('ä', 1400), "x")).Status);
         await PutAsync(http, "empty", "");
         Assert.Equal((HttpStatusCode.OK, ""), await GetAsync(http, "empty"));
         await PutUntilStoredAsync(http, "long", new('x', largest));
