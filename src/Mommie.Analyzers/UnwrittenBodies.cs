@@ -107,39 +107,8 @@ public sealed class UnwrittenBodies : DiagnosticAnalyzer
         });
     }
 
-    // The package tells the compiler never to make an error of this warning by itself, which overrules .editorconfig, too.
-    // So what is asked for there is looked up here.
-    private static void Report(CompilationAnalysisContext context, EmittedBody body)
-    {
-        var location = body.Location;
-        var configured = Configured(context, location.SourceTree!);
-        if (configured != ReportDiagnostic.Suppress)
-        {
-            var severity = configured == ReportDiagnostic.Error ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning;
-            context.ReportDiagnostic(
-                Diagnostic.Create(
-                    Rule,
-                    location,
-                    severity,
-                    additionalLocations: null,
-                    properties: null,
-                    body.Transition,
-                    body.Place,
-                    body.Declaration
-                )
-            );
-        }
-    }
-
-    private static ReportDiagnostic Configured(CompilationAnalysisContext context, SyntaxTree file)
-    {
-        var options = context.Compilation.Options.SyntaxTreeOptionsProvider;
-        var stop = context.CancellationToken;
-        return options is null ? ReportDiagnostic.Default
-            : options.TryGetDiagnosticValue(file, Code, stop, out var ofFile) ? ofFile
-            : options.TryGetGlobalDiagnosticValue(Code, stop, out var ofAll) ? ofAll
-            : ReportDiagnostic.Default;
-    }
+    private static void Report(CompilationAnalysisContext context, EmittedBody body) =>
+        OptInErrors.Report(context, Rule, body.Location, body.Transition, body.Place, body.Declaration);
 
     private static bool Has(INamedTypeSymbol type, INamedTypeSymbol face) =>
         type.AllInterfaces.Contains(face, SymbolEqualityComparer.Default);

@@ -40,6 +40,7 @@ internal static class CommandLine
         new("Run", "status", StatusCommand.Build),
         new("Run", "backup", BackupCommand.Build),
         new("Run", "upgrade", UpgradeCommand.Build),
+        new("Run", "skip", SkipCommand.Build),
         new("Tools", "fmt", FmtCommand.Build),
         new("Tools", "explain", ExplainCommand.Build),
         new("Tools", "doctor", DoctorCommand.Build),

@@ -5,8 +5,8 @@ using Mommie.Runtime.Hosting.Observing;
 namespace Mommie.Replication;
 
 /// <summary>
-/// Logs when two outcomes of one position differ. A client sees the outcomes in all replies; a replica sees its own, and
-/// those that clients report. Reports are not authenticated, so they never stop a node.
+/// Logs when two outcomes of one position differ. A client sees the outcomes in all replies; a replica of format 1 sees its
+/// own, and those that clients report. Reports are not authenticated, so they never stop a node.
 /// </summary>
 internal sealed class DivergenceDetector(string node, ILogger logger)
 {
@@ -33,7 +33,7 @@ internal sealed class DivergenceDetector(string node, ILogger logger)
             else if (known != outcome && limiter.Allows(TimeSpan.FromMilliseconds(Environment.TickCount64)))
             {
                 var what = known.Answers != outcome.Answers ? "answers" : "states";
-                ReplicationLog.Diverged(logger, node, what, outcome.Position);
+                ReplicationLog.Diverged(logger, node, what, outcome.Position, "");
             }
         }
     }

@@ -2,16 +2,16 @@ using Microsoft.Extensions.Logging;
 
 namespace Mommie.Replication;
 
-/// <summary>The library's log messages: event ids 90 to 99.</summary>
+/// <summary>The library's log messages: event ids 90 to 109.</summary>
 internal static partial class ReplicationLog
 {
     [LoggerMessage(
         90,
         LogLevel.Error,
-        "{Node} sees that the replicas' {What} differ at position {Position}: the state machine is not deterministic, "
+        "{Node} sees that the replicas' {What} differ at position {Position}{Sides}: the state machine is not deterministic, "
             + "replicas run incompatible versions of it, or a node is Byzantine"
     )]
-    public static partial void Diverged(ILogger logger, string node, string what, long position);
+    public static partial void Diverged(ILogger logger, string node, string what, long position, string sides);
 
     [LoggerMessage(91, LogLevel.Warning, "{Node} answers a command with an error: {Reason}")]
     public static partial void CommandFailed(ILogger logger, string node, string reason, Exception cause);
@@ -32,4 +32,45 @@ internal static partial class ReplicationLog
 
     [LoggerMessage(94, LogLevel.Error, "client {Node} takes no more calls")]
     public static partial void ClientStopped(ILogger logger, string node, Exception cause);
+
+    [LoggerMessage(
+        95,
+        LogLevel.Error,
+        "{Node} stopped while executing the batch at position {Position}. If that stops every replica, skip it with `mommie skip`"
+    )]
+    public static partial void DiedExecuting(ILogger logger, string node, long position);
+
+    [LoggerMessage(
+        96,
+        LogLevel.Warning,
+        "{Node} took {Milliseconds} ms to execute the batch at position {Position}, and did nothing else meanwhile: make Apply quicker"
+    )]
+    public static partial void Slow(ILogger logger, string node, long position, long milliseconds);
+
+    [LoggerMessage(
+        97,
+        LogLevel.Error,
+        "{Node} has been executing the batch at position {Position} for {Seconds} s. If Apply never returns, skip it with `mommie skip`"
+    )]
+    public static partial void Hangs(ILogger logger, string node, long position, long seconds);
+
+    [LoggerMessage(
+        98,
+        LogLevel.Warning,
+        "{Node} loses data: service format 1 does not preserve {Member}. Upgrade every replica and client, then run `mommie upgrade --service-format 2`"
+    )]
+    public static partial void Lossy(ILogger logger, string node, string member);
+
+    [LoggerMessage(
+        99,
+        LogLevel.Information,
+        "{Node} runs a service of format 1. Once every replica is upgraded, run `mommie upgrade --service-format 2`"
+    )]
+    public static partial void OldFormat(ILogger logger, string node);
+
+    [LoggerMessage(100, LogLevel.Information, "{Node} uses service format {Format} from position {Position}")]
+    public static partial void FormatRaised(ILogger logger, string node, int format, long position);
+
+    [LoggerMessage(101, LogLevel.Error, "{Node} cannot take a snapshot of its state machine: {Reason}")]
+    public static partial void NoSnapshot(ILogger logger, string node, string reason, Exception cause);
 }

@@ -66,6 +66,52 @@ public sealed class BackupTests : IDisposable
         Assert.Equal("none", await moved.InvokeAsync(new("get"), Cancel));
     }
 
+    [Theory]
+    [InlineData(ReplicationProtocol.Raft, 30)]
+    [InlineData(ReplicationProtocol.Raft, 3_000)]
+    [InlineData(ReplicationProtocol.Pbft, 30)]
+    [InlineData(ReplicationProtocol.Pbft, 1_000)]
+    public async Task One_killed_follower_is_enough_to_rescue_every_write(ReplicationProtocol protocol, int writes)
+    {
+        TestTier.Sample((protocol, writes), (ReplicationProtocol.Raft, 30));
+        string survivor;
+        await using (var old = LocalService.Create(scratch["old"], protocol))
+        {
+            // With one replica down, the survivor is in every quorum.
+            await old.StartAsync<TestMachine>([.. old.Replicas.SkipLast(1)]);
+            await using var client = old.Connect();
+            await client.InvokeAsync(new("put", "large", ValueOf(100)), Cancel);
+            survivor = await old.LeaderAsync() == "r1" ? "r2" : "r1";
+            var directory = Path.Combine(scratch["old"], survivor);
+            Assert.Contains(
+                "still running",
+                await Tool.RefusalAsync("backup", "--from", directory, "-o", scratch["file"])
+            );
+            for (var i = 0; i < writes; i++)
+            {
+                await client.InvokeAsync(new("count"), Cancel);
+            }
+
+            await Task.Delay(protocol == ReplicationProtocol.Pbft ? 500 : 0, Cancel);
+            await old.KillAsync(survivor);
+        }
+
+        Directory.Move(Path.Combine(scratch["old"], survivor), scratch["disk"]);
+        var log = await File.ReadAllBytesAsync(Path.Combine(scratch["disk"], "log"), Cancel);
+        Assert.Contains(
+            $"after position {writes + 1} are missing",
+            await Tool.MommieAsync("backup", "--from", scratch["disk"], "-o", scratch["file"])
+        );
+        Assert.Equal(log, await File.ReadAllBytesAsync(Path.Combine(scratch["disk"], "log"), Cancel));
+
+        await RestoreAsync();
+        await using var service = new LocalService(scratch["new"]);
+        await service.StartAsync<TestMachine>();
+        await using var moved = service.Connect();
+        Assert.Equal($"{writes}", await moved.InvokeAsync(new("get"), Cancel));
+        Assert.True(ValueOf(100) == await moved.InvokeAsync(new("get", "large"), Cancel));
+    }
+
     public void Dispose() => scratch.Dispose();
 
     // Every hundredth value takes 1 MiB: 256 MiB in the long tier.

@@ -3,6 +3,9 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Mommie.Replication;
 using Mommie.Replication.Hosting;
+using Mommie.Replication.Protocols;
+using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Modules.Keys;
 using Xunit;
 
 namespace KeyValueStore.Tests;
@@ -15,6 +18,21 @@ internal sealed class LocalService(string keys) : IAsyncDisposable
     public TestLog Log { get; } = new();
 
     public IReadOnlyList<string> Replicas { get; } = ServiceDirectory.Read(keys).Replicas;
+
+    /// <summary>The limits of the replicas that are started next.</summary>
+    public HostLimits Limits { get; set; } = new();
+
+    /// <summary>A service with the keys of the first release.</summary>
+    public static LocalService CreateInFormat1(string keys, ReplicationProtocol protocol)
+    {
+        ServiceKeys.Create(keys, protocol, Scratch.FreeAddress());
+        var plan = ServiceProtocol.Of(protocol).DefaultPlan() with
+        {
+            Principals = ServiceDirectory.Read(keys).Plan.Principals,
+        };
+        Assert.Null(KeyDirectories.Create(plan, keys, overwrite: true));
+        return new(keys);
+    }
 
     public static LocalService Create(string keys, ReplicationProtocol protocol)
     {
@@ -33,6 +51,32 @@ internal sealed class LocalService(string keys) : IAsyncDisposable
             Log
         );
 
+    public NodeHost NodeOf(string name) => hosts[name].Services.GetRequiredService<NodeHost>();
+
+    /// <summary>Waits until a running replica names a leader that runs too.</summary>
+    public async Task<string> LeaderAsync()
+    {
+        while (true)
+        {
+            if (await NodeOf(hosts.Keys.First()).LeaderAsync() is { } leader && hosts.ContainsKey(leader))
+            {
+                return leader;
+            }
+
+            await Task.Delay(50, TestContext.Current.CancellationToken);
+        }
+    }
+
+    /// <summary>Stops a replica, and puts its directory back as a kill would have left it.</summary>
+    public async Task KillAsync(string name)
+    {
+        var (directory, image) = (Path.Combine(keys, name), $"{keys}.{name}");
+        await Tool.RunAsync("cp", "-r", directory, image);
+        await StopAsync(name);
+        Directory.Delete(directory, recursive: true);
+        Directory.Move(image, directory);
+    }
+
     /// <summary>Starts the named replicas, or all.</summary>
     public async Task StartAsync<TMachine>(params string[] names)
         where TMachine : TestMachine
@@ -41,8 +85,25 @@ internal sealed class LocalService(string keys) : IAsyncDisposable
         {
             var builder = Host.CreateEmptyApplicationBuilder(new());
             builder.Logging.AddProvider(new Provider(Log));
-            builder.Services.AddReplica<TMachine, TestCommand, string>(new() { Keys = keys, Replica = name });
-            await (hosts[name] = builder.Build()).StartAsync();
+            builder.Services.AddReplica<TMachine, TestCommand, string>(
+                new()
+                {
+                    Keys = keys,
+                    Replica = name,
+                    Limits = Limits,
+                }
+            );
+            var host = builder.Build();
+            try
+            {
+                await host.StartAsync();
+                hosts[name] = host;
+            }
+            catch
+            {
+                await ((IAsyncDisposable)host).DisposeAsync();
+                throw;
+            }
         }
     }
 
@@ -54,6 +115,9 @@ internal sealed class LocalService(string keys) : IAsyncDisposable
             hosts.Remove(name, out var host);
             await host!.StopAsync();
             await ((IAsyncDisposable)host).DisposeAsync();
+
+            // A replica that had to stop sets it, and it would be the test runner's.
+            Environment.ExitCode = 0;
         }
     }
 

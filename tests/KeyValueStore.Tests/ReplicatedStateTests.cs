@@ -3,10 +3,12 @@ using System.Threading.Channels;
 using Mommie.Replication;
 using Mommie.Replication.Backups;
 using Mommie.Replication.Clients;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Replicas;
 using Mommie.Runtime.Wire;
 using Xunit;
+using static KeyValueStore.Tests.DirectReplica;
 using CallAnswer = Mommie.Replication.Messages.Answer;
 
 namespace KeyValueStore.Tests;
@@ -14,8 +16,6 @@ namespace KeyValueStore.Tests;
 /// <summary>The library without a protocol: a test orders the batches.</summary>
 public sealed class ReplicatedStateTests
 {
-    private const string Operator = "c5";
-
     private static readonly TimeSpan Forever = Timeout.InfiniteTimeSpan;
 
     private readonly TestLog log = new();
@@ -42,6 +42,12 @@ public sealed class ReplicatedStateTests
         Assert.Equal("no verb nonsense", Texts(answers)[0]);
         Assert.Contains("the state machine threw InvalidOperationException", $"{log}");
     }
+
+    [Theory]
+    [InlineData("pad", "OutOfMemoryException")]
+    [InlineData("forbid", "UnauthorizedAccessException")]
+    public void An_exception_that_every_replica_gets_fails_the_command(string verb, string exception) =>
+        Assert.Contains(exception, Texts(Execute(NewReplica(), "c1", Command(verb)))[0]);
 
     [Fact]
     public void A_fault_of_the_machine_is_not_answered() =>
@@ -264,7 +270,7 @@ public sealed class ReplicatedStateTests
     }
 
     [Fact]
-    public void The_simple_form_is_history_independent_and_refuses_a_state_that_it_would_lose()
+    public void The_simple_form_is_history_independent()
     {
         var (one, other) = (new Tags(), new Tags());
         Array.ForEach(["a", "b", "c"], tag => one.Apply(tag));
@@ -274,34 +280,16 @@ public sealed class ReplicatedStateTests
         var restored = new Tags();
         restored.Restore(one.Snapshot());
         Assert.Equal(4, restored.Apply("d"));
-
-        var lossy = new Lossy();
-        lossy.Apply("a");
-        Assert.Contains("setter", Assert.Throws<InvalidOperationException>(lossy.Snapshot).Message);
     }
 
     private static Call Command(string verb, string key = "", string value = "") =>
         new(CallKind.Command, Codec.Json<TestCommand>().Encode(new(verb, key, value)));
 
-    private static IReadOnlyList<CallAnswer> Execute(ReplicatedState replica, string client, params Call[] calls) =>
-        AnswerBatch.Decode(replica.Execute(client, new CallBatch(0, default, calls).Encode())).Answers;
-
     private static string[] Texts(IEnumerable<CallAnswer> answers) =>
         [.. answers.Select(a => Encoding.UTF8.GetString(a.Payload.Span))];
 
     private ReplicatedState NewReplica(TestMachine? machine = null) =>
-        new(
-            new CommandExecutor<TestCommand, string>(
-                machine ?? new(),
-                Codec.Json<TestCommand>(),
-                Codec.Json<string>(),
-                "r1",
-                log
-            ),
-            "r1",
-            Operator,
-            log
-        );
+        Of(() => machine ?? new(), log, CodecContext.LegacyFormat);
 
     private sealed class Tags()
         : StateMachine<(Dictionary<string, int> Lengths, HashSet<string> All), string, int>(([], []))
@@ -311,20 +299,6 @@ public sealed class ReplicatedStateTests
             State.Lengths[command] = command.Length;
             State.All.Add(command);
             return Math.Min(State.Lengths.Count, State.All.Count);
-        }
-    }
-
-    private sealed class Journal
-    {
-        public List<string> Lines { get; } = [];
-    }
-
-    private sealed class Lossy() : StateMachine<Journal, string, int>(new())
-    {
-        public override int Apply(string command)
-        {
-            State.Lines.Add(command);
-            return 0;
         }
     }
 }

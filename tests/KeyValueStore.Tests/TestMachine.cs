@@ -25,6 +25,11 @@ internal class TestMachine : IStateMachine<TestCommand, string>
             "random answer" => $"{Guid.NewGuid()}",
             "random state" => (values[command.Key] = $"{Guid.NewGuid()}")[..0],
             "huge" => new('x', 3 << 20),
+            "label" => values[command.Key] = Label(command.Value),
+            "note" => (values[command.Key] = Label(command.Value))[..0],
+            "pad" => command.Value.PadRight(int.MaxValue),
+            "forbid" => throw new UnauthorizedAccessException(),
+            "slow" => Task.Delay(600).ContinueWith(_ => "done", TaskScheduler.Default).Result,
             "bug" => throw new InvalidOperationException($"{Guid.NewGuid()}"),
             "disk" => throw new InvalidOperationException("wrapped", new IOException("no space left")),
             _ => throw new CommandRejectedException($"no verb {command.Verb}"),
@@ -35,6 +40,14 @@ internal class TestMachine : IStateMachine<TestCommand, string>
     public void Restore(IReadOnlyList<Page> pages) => values.Restore(pages);
 
     public void UseVersion(int version) => this.version = version;
+
+    protected virtual string Label(string text) => text;
+}
+
+/// <summary>A release that changes a command without a new version.</summary>
+internal sealed class TrimmingTestMachine : TestMachine
+{
+    protected override string Label(string text) => text.Trim();
 }
 
 internal sealed class NewerTestMachine : TestMachine

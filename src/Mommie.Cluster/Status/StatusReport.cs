@@ -11,6 +11,9 @@ internal enum NodeCondition
     /// <summary>Running without a majority.</summary>
     Isolated,
 
+    /// <summary>Running, but its disk does not flush.</summary>
+    Stalled,
+
     Starting,
 
     Unresponsive,

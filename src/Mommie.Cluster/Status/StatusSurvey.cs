@@ -96,6 +96,7 @@ internal sealed class StatusSurvey(CancellationToken cancel)
             NodePhase.Starting => NodeCondition.Starting,
             NodePhase.Unresponsive => NodeCondition.Unresponsive,
             NodePhase.Stopped => NodeCondition.Stopped,
+            _ when report.Figures?.IsStalled() == true => NodeCondition.Stalled,
             _ => problem is null ? NodeCondition.Ready : NodeCondition.Isolated,
         };
         return new(report.Name, directory, condition, problem, report);

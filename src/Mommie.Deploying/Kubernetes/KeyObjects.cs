@@ -65,9 +65,9 @@ internal static class KeyObjects
                     )
                 );
 
-    // Limits and the backup come from options of `keys`, not from the deployment.
+    // Limits, the backup and the service format come from `keys`, not from the deployment.
     private static string HashOfCurrentSettings(Plan plan) =>
-        PlanText.HashOf(plan with { Backup = null, Limits = null, Revision = null });
+        PlanText.HashOf(plan with { Backup = null, ServiceFormat = null, Limits = null, Revision = null });
 
     private static List<(string, object?)> Contents(string directory) =>
         !Directory.Exists(directory)

@@ -11,7 +11,7 @@ internal static class BackupFile
     /// <summary>The file's name in the directory of a replica that was restored from it.</summary>
     public const string Name = "backup";
 
-    private const byte Format = 1;
+    private const byte LatestFormat = 2;
 
     private static ReadOnlySpan<byte> Magic => "MOMMIE backup\n"u8;
 
@@ -24,7 +24,7 @@ internal static class BackupFile
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         using var file = new PendingFile(path);
-        Append([.. Magic, Format, .. header.Encode().Span]);
+        Append([.. Magic, header.FileFormat, .. header.Encode().Span]);
         await foreach (var part in content.ConfigureAwait(false))
         {
             Append(part.Span);
@@ -62,12 +62,15 @@ internal static class BackupFile
             throw new InvalidDataException("it is not a file that `mommie backup` wrote");
         }
 
-        if (Next(1) is [not Format and var format])
+        var format = Next(1)[0];
+        if (format is 0 or > LatestFormat)
         {
-            throw new InvalidDataException($"it has format {format}, and this version of MOMMIE reads format {Format}");
+            throw new InvalidDataException(
+                $"it has format {format}, and this version of MOMMIE reads formats 1 to {LatestFormat}"
+            );
         }
 
-        var header = BackupHeader.Decode(Next(BackupHeader.Size));
+        var header = BackupHeader.Decode(Next(BackupHeader.SizeIn(format)));
         var pages = new List<Page>();
         while (file.Length - file.Position > SHA256.HashSizeInBytes)
         {
@@ -94,8 +97,7 @@ internal static class BackupFile
     // Readable by its owner only: a backup holds all the application's data.
     private sealed class PendingFile(string path) : IDisposable
     {
-        public FileStream Stream { get; } =
-            Disk.OpenPrivate(path + ".partial", FileMode.Create, FileAccess.Write, FileShare.None);
+        public FileStream Stream { get; } = Create(path + ".partial");
 
         public void Commit()
         {
@@ -116,6 +118,18 @@ internal static class BackupFile
             {
                 File.Delete(Stream.Name);
             }
+        }
+
+        // A leftover file would keep its mode. Opening it first fails if another backup is writing it.
+        private static FileStream Create(string partial)
+        {
+            if (File.Exists(partial))
+            {
+                File.Open(partial, FileMode.Open, FileAccess.Read, FileShare.None).Dispose();
+            }
+
+            File.Delete(partial);
+            return Disk.OpenPrivate(partial, FileMode.CreateNew, FileAccess.Write, FileShare.None);
         }
     }
 }

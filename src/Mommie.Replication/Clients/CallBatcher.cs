@@ -135,7 +135,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<Lane> lanes, int maxBatchB
             try
             {
                 var calls = new CallBatch(
-                    Random.Shared.NextInt64(),
+                    CallBatch.NewNonce(),
                     batch.Seen,
                     batch.Nodes.ConvertAll(node => node.Value.Call)
                 );

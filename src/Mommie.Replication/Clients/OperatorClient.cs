@@ -20,6 +20,9 @@ internal sealed class OperatorClient : IAsyncDisposable
     public Task UpgradeAsync(int version, CancellationToken cancellation) =>
         PingAndCallAsync(Call.Of(CallKind.Upgrade, version), cancellation);
 
+    public Task RaiseFormatAsync(int format, CancellationToken cancellation) =>
+        PingAndCallAsync(Call.Of(CallKind.RaiseFormat, format), cancellation);
+
     /// <summary>Writes a backup. Every part is the answer to an ordered call, so the protocol vouches for it.</summary>
     public async Task<(BackupHeader Header, string Hash)> BackupAsync(
         string path,

@@ -1,6 +1,8 @@
+using System.Diagnostics.CodeAnalysis;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Mommie.Replication.Clients;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Hosting;
@@ -19,6 +21,9 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     private readonly ICodec<TCommand> commands;
     private readonly ICodec<TResult> results;
 
+    // The format that the service is known to have reached.
+    private volatile CodecContext format;
+
     /// <summary>Opens the clients' directories, and connects in the background.</summary>
     /// <param name="options">The keys, and which clients this process uses.</param>
     /// <param name="logger">The log.</param>
@@ -33,9 +38,14 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     )
     {
         ArgumentNullException.ThrowIfNull(options);
-        (commands, results) = (commandCodec ?? Codec.Json<TCommand>(), resultCodec ?? Codec.Json<TResult>());
+        (commands, results) = (
+            JsonCodec<TCommand>.For(Usage.Command, commandCodec),
+            resultCodec ?? Codec.Json<TResult>()
+        );
         var keys = ServiceDirectory.Read(options.Keys);
-        Connection = new(keys, keys.ClientsFor(options), options, logger ?? NullLogger.Instance);
+        var (clients, log) = (keys.ClientsFor(options), logger ?? NullLogger.Instance);
+        format = new(keys.Format, member => ReplicationLog.Lossy(log, clients[0], member));
+        Connection = new(keys, clients, options, log);
     }
 
     /// <summary>The principals through which this process calls. Each has one batch in flight at a time.</summary>
@@ -54,19 +64,26 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     /// <exception cref="OutcomeUnknownException">No answer came within <see cref="ReplicationOptions.Timeout"/>.</exception>
     public async Task<TResult> InvokeAsync(TCommand command, CancellationToken cancellation = default)
     {
-        var result = await Connection
-            .CallAsync(new(CallKind.Command, Encode(command)), cancellation)
-            .ConfigureAwait(false);
-        try
+        while (true)
         {
-            return results.Decode(result.Span);
-        }
-        catch (Exception e) when (e is not OutOfMemoryException)
-        {
-            throw new CommandFailedException(
-                $"the command was executed, but its result cannot be decoded: {e.Message}",
-                e
-            );
+            var context = format;
+            if (!TryEncode(command, context, out var call, out var refusal))
+            {
+                var isRaised =
+                    context.IsLegacy
+                    && TryEncode(command, CodecContext.Latest, out _, out _)
+                    && await HasLatestFormatAsync(cancellation).ConfigureAwait(false);
+                format = isRaised ? CodecContext.Latest : throw refusal;
+                continue;
+            }
+
+            var answer = await Connection.SendAsync(call, cancellation).ConfigureAwait(false);
+            if (answer.Status != AnswerStatus.Outdated || !context.IsLegacy)
+            {
+                return Decode(answer.PayloadOrThrow(), context);
+            }
+
+            format = CodecContext.Latest;
         }
     }
 
@@ -78,15 +95,46 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     /// <returns>When their logs are closed.</returns>
     public ValueTask DisposeAsync() => Connection.DisposeAsync();
 
-    private byte[] Encode(TCommand command)
+    private async Task<bool> HasLatestFormatAsync(CancellationToken cancellation) =>
+        (await Connection.SendAsync(Call.Of(CallKind.AskFormat), cancellation).ConfigureAwait(false)).Status
+        == AnswerStatus.Ok;
+
+    private bool TryEncode(
+        TCommand command,
+        CodecContext context,
+        out Call call,
+        [NotNullWhen(false)] out CallRefusedException? refusal
+    )
     {
         try
         {
-            return commands.Encode(command);
+            using var scope = context.Enter();
+            (call, refusal) = (
+                new(context.IsLegacy ? CallKind.Command : CallKind.ExactCommand, commands.Encode(command)),
+                null
+            );
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            throw new CallRefusedException($"the command cannot be serialised: {e.Message}", e);
+            (call, refusal) = (default, new($"the command cannot be serialised: {e.Message}", e));
+        }
+
+        return refusal is null;
+    }
+
+    private TResult Decode(ReadOnlyMemory<byte> result, CodecContext context)
+    {
+        try
+        {
+            using var scope = context.Enter();
+            return results.Decode(result.Span);
+        }
+        catch (Exception e) when (e is not OutOfMemoryException)
+        {
+            throw new CommandFailedException(
+                $"the command was executed, but its result cannot be decoded: {e.Message}",
+                e
+            );
         }
     }
 }

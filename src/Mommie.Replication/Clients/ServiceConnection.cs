@@ -18,6 +18,9 @@ internal sealed class ServiceConnection : IAsyncDisposable
     // For the headers of the batch, and of the protocol's call that carries it.
     private const int OverheadBytes = 256;
 
+    // The limit of a timer.
+    private static readonly TimeSpan LongestTimeout = TimeSpan.FromDays(49);
+
     private readonly ServiceProtocol protocol;
     private readonly ClientGateway gateway;
     private readonly CallBatcher batcher;
@@ -34,7 +37,7 @@ internal sealed class ServiceConnection : IAsyncDisposable
         ILogger logger
     )
     {
-        (protocol, this.logger, timeout) = (keys.Protocol, logger, options.Timeout);
+        (protocol, this.logger, timeout) = (keys.Protocol, logger, Checked(options.Timeout));
         (Clients, ReplicaCount) = (names, keys.Replicas.Count);
         (gateway, var limits) = OpenGateway(keys, options);
         maxCallBytes = limits.CallBytes - OverheadBytes;
@@ -56,7 +59,11 @@ internal sealed class ServiceConnection : IAsyncDisposable
     public Task Completion => gateway.Completion;
 
     /// <summary>Has a call executed, and returns the payload of its answer.</summary>
-    public async Task<ReadOnlyMemory<byte>> CallAsync(Call call, CancellationToken cancellation)
+    public async Task<ReadOnlyMemory<byte>> CallAsync(Call call, CancellationToken cancellation) =>
+        (await SendAsync(call, cancellation).ConfigureAwait(false)).PayloadOrThrow();
+
+    /// <summary>Has a call executed, and returns its answer.</summary>
+    public Task<Answer> SendAsync(Call call, CancellationToken cancellation)
     {
         if (call.Payload.Length > maxCallBytes)
         {
@@ -65,7 +72,7 @@ internal sealed class ServiceConnection : IAsyncDisposable
             );
         }
 
-        return (await batcher.SubmitAsync(call, timeout, cancellation).ConfigureAwait(false)).PayloadOrThrow();
+        return batcher.SubmitAsync(call, timeout, cancellation);
     }
 
     public async Task<int> ConnectedReplicasAsync() =>
@@ -76,6 +83,11 @@ internal sealed class ServiceConnection : IAsyncDisposable
         isDisposed = true;
         return gateway.DisposeAsync();
     }
+
+    private static TimeSpan Checked(TimeSpan timeout) =>
+        timeout > LongestTimeout || timeout == Timeout.InfiniteTimeSpan ? Timeout.InfiniteTimeSpan
+        : timeout >= TimeSpan.Zero ? timeout
+        : throw new SettingException($"ReplicationOptions.Timeout is negative: {timeout}");
 
     // The limits are those in effect: the plan may override the options.
     private (ClientGateway Gateway, HostLimits Limits) OpenGateway(ServiceDirectory keys, ReplicationOptions options)

@@ -17,7 +17,7 @@ public sealed record ReplicationOptions
     /// </summary>
     public IReadOnlyList<string> Clients { get; init; } = [];
 
-    /// <summary>How long a call waits for its answer.</summary>
+    /// <summary>How long a call waits for its answer. More than 49 days means for ever.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>Whether nodes keep a write-ahead log, as they do by default. Without one they cannot restart.</summary>

@@ -39,14 +39,15 @@ public static class ReplicationServices
                 provider =>
                 {
                     var logger = provider.Logger();
-                    var executor = new CommandExecutor<TCommand, TResult>(
-                        ActivatorUtilities.CreateInstance<TMachine>(provider),
-                        provider.GetService<ICodec<TCommand>>() ?? Codec.Json<TCommand>(),
-                        provider.GetService<ICodec<TResult>>() ?? Codec.Json<TResult>(),
-                        name,
-                        logger
-                    );
-                    return ReplicaSetup.Open(keys, name, new(executor, name, keys.Operator, logger), options);
+                    CommandExecutor<TCommand, TResult> Create() =>
+                        new(
+                            ActivatorUtilities.CreateInstance<TMachine>(provider),
+                            provider.GetService<ICodec<TCommand>>(),
+                            provider.GetService<ICodec<TResult>>(),
+                            name,
+                            logger
+                        );
+                    return ReplicaSetup.Open(keys, name, Create, options, logger);
                 }
             );
         }
@@ -54,7 +55,10 @@ public static class ReplicationServices
         return services;
     }
 
-    /// <summary>Registers a <see cref="ReplicatedClient{TCommand, TResult}"/>, which runs as long as the host.</summary>
+    /// <summary>
+    /// Registers a <see cref="ReplicatedClient{TCommand, TResult}"/>, which runs as long as the host. It is also keyed by
+    /// <see cref="ReplicationOptions.Keys"/>, which tells the clients of several services apart.
+    /// </summary>
     /// <typeparam name="TCommand">What the state machine executes.</typeparam>
     /// <typeparam name="TResult">What it returns.</typeparam>
     /// <param name="services">The services.</param>
@@ -63,18 +67,30 @@ public static class ReplicationServices
     public static IServiceCollection AddReplicatedClient<TCommand, TResult>(
         this IServiceCollection services,
         ReplicationOptions options
-    ) =>
-        services
-            .AddSingleton(provider => new ReplicatedClient<TCommand, TResult>(
-                options,
-                provider.Logger(),
-                provider.GetService<ICodec<TCommand>>(),
-                provider.GetService<ICodec<TResult>>()
-            ))
+    )
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        var key = new object();
+        ReplicatedClient<TCommand, TResult> Client(IServiceProvider provider) =>
+            provider.GetRequiredKeyedService<ReplicatedClient<TCommand, TResult>>(key);
+        return services
+            .AddKeyedSingleton(
+                key,
+                (provider, _) =>
+                    new ReplicatedClient<TCommand, TResult>(
+                        options,
+                        provider.Logger(),
+                        provider.GetService<ICodec<TCommand>>(),
+                        provider.GetService<ICodec<TResult>>()
+                    )
+            )
+            .AddKeyedSingleton(options.Keys, (provider, _) => Client(provider))
+            .AddSingleton(Client)
             .AddSingleton<IHostedService>(provider => new ClientService(
-                provider.GetRequiredService<ReplicatedClient<TCommand, TResult>>().Connection,
+                Client(provider).Connection,
                 provider.GetRequiredService<IHostApplicationLifetime>()
             ));
+    }
 
     private static ILogger Logger(this IServiceProvider provider) =>
         provider.GetRequiredService<ILoggerFactory>().CreateLogger(LogCategory);

@@ -1,3 +1,4 @@
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Protocols;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Modules.Keys;
@@ -18,6 +19,12 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
 
     public string Operator => AllClients[^1];
 
+    /// <summary>The service format in which the epoch began.</summary>
+    public int Format =>
+        (Plan.ServiceFormat ?? CodecContext.LegacyFormat) is <= CodecContext.LatestFormat and var format
+            ? format
+            : throw new SettingException($"the keys in {Root} are for a newer version of Mommie.Replication");
+
     private IReadOnlyList<string> AllClients => ServiceProtocol.Clients(Plan);
 
     /// <exception cref="SettingException">The directory holds no keys of a service.</exception>
@@ -26,7 +33,7 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
         try
         {
             var file =
-                Directory.Exists(root) && PlanFiles.DirectoriesAt(root) is [var first, ..]
+                Directory.Exists(root) && FirstDirectory(root) is { } first
                     ? Path.Combine(first, KeyFiles.Plan)
                     : throw new SettingException(
                         $"there are no keys in {Path.GetFullPath(root)}: make them with ServiceKeys.Create or `mommie keys`"
@@ -80,6 +87,15 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
             },
             application
         );
+
+    // Other principals' directories may belong to other users. They are an error only if none can be read.
+    private static string? FirstDirectory(string root) =>
+        Directory
+            .GetDirectories(root)
+            .Order(StringComparer.Ordinal)
+            .Prepend(root)
+            .FirstOrDefault(d => File.Exists(Path.Combine(d, KeyFiles.Plan)))
+        ?? (PlanFiles.DirectoriesAt(root) is [var first, ..] ? first : null);
 
     private string Member(string name, IReadOnlyList<string> members, string role) =>
         members.Contains(name)

@@ -1,4 +1,5 @@
 using System.Net;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Protocols;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Plans;
@@ -39,7 +40,17 @@ public static class ServiceKeys
             .Zip(Expand(addresses.Count > 0 ? addresses : [DefaultAddress], replicas.Count))
             .ToDictionary();
         var principals = plan.Principals.Select(p => p with { Address = assigned.GetValueOrDefault(p.Name) });
-        if (KeyDirectories.Create(plan with { Principals = [.. principals] }, directory) is { } problem)
+        if (
+            KeyDirectories.Create(
+                plan with
+                {
+                    Principals = [.. principals],
+                    ServiceFormat = CodecContext.LatestFormat,
+                },
+                directory
+            ) is
+            { } problem
+        )
         {
             throw new SettingException(problem);
         }

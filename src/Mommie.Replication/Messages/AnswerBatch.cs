@@ -13,6 +13,9 @@ internal enum AnswerStatus : byte
     Rejected,
     Failed,
     Closed,
+
+    /// <summary>The command was not executed, and has to be sent again in format 2.</summary>
+    Outdated,
 }
 
 /// <summary>The answer to one call. Replicas must agree on it byte for byte, so its messages are part of the format.</summary>
@@ -23,6 +26,8 @@ internal readonly record struct Answer(AnswerStatus Status, ReadOnlyMemory<byte>
     public int Size => 1 + sizeof(int) + Payload.Length;
 
     public static Answer Ok(ReadOnlyMemory<byte> payload = default) => new(AnswerStatus.Ok, payload);
+
+    public static Answer Reject(string reason) => Error(AnswerStatus.Rejected, reason);
 
     public static Answer Error(AnswerStatus status, string message) =>
         new(status, Encoding.UTF8.GetBytes(message[..Math.Min(message.Length, MaxMessageLength)]));

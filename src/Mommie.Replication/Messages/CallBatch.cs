@@ -3,9 +3,10 @@ using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Messages;
 
-/// <summary>What a call asks for. All but <see cref="Command"/> are reserved for the operator.</summary>
+/// <summary>What a call asks for. All but the commands and <see cref="AskFormat"/> are reserved for the operator.</summary>
 internal enum CallKind : byte
 {
+    /// <summary>A command whose payload and result have format 1.</summary>
     Command,
 
     /// <summary>Payload: the version.</summary>
@@ -22,6 +23,15 @@ internal enum CallKind : byte
 
     /// <summary>Has no effect.</summary>
     Ping,
+
+    /// <summary>Payload: the service format.</summary>
+    RaiseFormat,
+
+    /// <summary>A command whose payload and result have format 2. Unknown in format 1.</summary>
+    ExactCommand,
+
+    /// <summary>Has no effect. Unknown in format 1, and so rejected there.</summary>
+    AskFormat,
 }
 
 /// <summary>One call of a batch.</summary>
@@ -48,6 +58,11 @@ internal readonly record struct Call(CallKind Kind, ReadOnlyMemory<byte> Payload
 internal sealed record CallBatch(long Nonce, Outcome Seen, IReadOnlyList<Call> Calls)
 {
     public const int HeaderBytes = sizeof(long) + Outcome.Size;
+
+    /// <summary>Whether its client knows format 2. Such a client says so with a negative nonce, which older replicas ignore.</summary>
+    public bool KnowsFormat2 => Nonce < 0;
+
+    public static long NewNonce() => ~Random.Shared.NextInt64();
 
     /// <summary>Decodes a batch; null if it is malformed, which only a Byzantine client's is.</summary>
     public static CallBatch? Decode(PagedValue op)

@@ -11,7 +11,9 @@ internal sealed class PbftProtocol : ServiceProtocol
 {
     public override NodeProgram Program { get; } = new PbftServiceProgram();
 
-    public override object Application(ReplicatedState? state, DivergenceDetector? replies) =>
+    public override bool HasByzantineClients => true;
+
+    public override object Application(IReplicatedState? state, DivergenceDetector? replies) =>
         new Externs(state, replies);
 
     public override NodeCall Submit(PagedValue op) => new("submit", [new PagedOp(op)]);
@@ -19,13 +21,38 @@ internal sealed class PbftProtocol : ServiceProtocol
     public override (PagedValue Op, PagedValue Result) Done(NodeCall output) =>
         (((PagedOp)output.Arguments[0]).Value, ((PagedResult)output.Arguments[1]).Value);
 
+    public override int Witnesses(int replicas) => ((replicas - 1) / 3) + 1;
+
+    public override string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas, Principal? followed) =>
+        core.Value("active") is true ? replicas[(int)((long)core.Value("view")! % replicas.Count)] : null;
+
+    // One of f + 1 Commits is honest, so its batch was prepared, and only a later view can have replaced it.
+    protected override IEnumerable<(Principal, long, PagedValue)> RequestsAfter(
+        long applied,
+        NodeCore core,
+        int replicas
+    )
+    {
+        var slots = core.Statements(typeof(Commit))
+            .GroupBy(statement => (Commit)statement.Record, statement => statement.Issuer)
+            .Where(issuers => issuers.Distinct().Count() >= Witnesses(replicas))
+            .ToLookup(issuers => issuers.Key.N, issuers => issuers.Key);
+        for (var slot = applied + 1; slots[slot].MaxBy(commit => commit.V) is { } latest; slot++)
+        {
+            foreach (var request in latest.Batch)
+            {
+                yield return (request.Client, request.Stamp, ((PagedOp)request.Op).Value);
+            }
+        }
+    }
+
     private sealed record PagedOp(PagedValue Value) : Op;
 
     private sealed record PagedResult(PagedValue Value) : Result;
 
     private sealed record PagedState(PagedValue Value) : AppState;
 
-    private sealed class Externs(ReplicatedState? state, DivergenceDetector? replies)
+    private sealed class Externs(IReplicatedState? state, DivergenceDetector? replies)
         : IPbftServiceExterns,
             IPbftServiceFormats
     {

@@ -1,5 +1,6 @@
 using Mommie.Replication.Messages;
 using Mommie.Replication.Replicas;
+using Mommie.Runtime;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Wire;
@@ -9,10 +10,20 @@ namespace Mommie.Replication.Protocols;
 /// <summary>Connects the library to the generated code of a service program, whose three opaque types are all paged values.</summary>
 internal abstract class ServiceProtocol
 {
+    /// <summary>The TYPE of a batch of calls.</summary>
+    public const string OpType = "Op";
+
     private static readonly ServiceProtocol Raft = new RaftProtocol();
     private static readonly ServiceProtocol Pbft = new PbftProtocol();
 
     public abstract NodeProgram Program { get; }
+
+    /// <summary>Whether replicas have to enforce the limits that honest clients keep to.</summary>
+    public abstract bool HasByzantineClients { get; }
+
+    /// <summary>Whether a plan is for one of the service programs.</summary>
+    public static bool Runs(Plan plan) =>
+        plan.ProgramHash == Raft.Program.Hash || plan.ProgramHash == Pbft.Program.Hash;
 
     public static ServiceProtocol Of(ReplicationProtocol protocol) =>
         protocol switch
@@ -51,11 +62,46 @@ internal abstract class ServiceProtocol
     /// <summary>The program's EXTERNs and formats.</summary>
     /// <param name="state">A replica's state; null at a client.</param>
     /// <param name="replies">At a client, what is shown the outcome in every reply.</param>
-    public abstract object Application(ReplicatedState? state, DivergenceDetector? replies);
+    public abstract object Application(IReplicatedState? state, DivergenceDetector? replies);
 
     public abstract NodeCall Submit(PagedValue op);
 
     public abstract (PagedValue Op, PagedValue Result) Done(NodeCall output);
+
+    /// <summary>How many replicas that agree on a digest prove another one wrong.</summary>
+    public abstract int Witnesses(int replicas);
+
+    /// <summary>The leader to which a follower addresses a statement; null for other statements.</summary>
+    public virtual Principal? FollowedBy(WireStatement statement) => null;
+
+    /// <summary>The replica that leads, as one replica knows it; null during an election.</summary>
+    /// <param name="core">That replica's core.</param>
+    /// <param name="replicas">All replicas.</param>
+    /// <param name="followed">Its last <see cref="FollowedBy"/>.</param>
+    public abstract string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas, Principal? followed);
+
+    /// <summary>The requests that a replica has logged and not executed, but that others may have answered, in order.</summary>
+    public IEnumerable<(string Client, PagedValue Op)> Unexecuted(NodeCore core, int replicas)
+    {
+        var last = ((ValueMap<Principal, long>)core.Value("last")!).ToDictionary(
+            entry => entry.Key,
+            entry => entry.Value
+        );
+        foreach (var (client, stamp, op) in RequestsAfter((long)core.Value("applied")!, core, replicas))
+        {
+            if (stamp > last[client])
+            {
+                last[client] = stamp;
+                yield return (client.Name, op);
+            }
+        }
+    }
+
+    protected abstract IEnumerable<(Principal Client, long Stamp, PagedValue Op)> RequestsAfter(
+        long applied,
+        NodeCore core,
+        int replicas
+    );
 
     protected static Format<T> Format<T>(
         Func<T, PagedValue> unwrap,

@@ -1,6 +1,7 @@
-using System.Reflection;
 using Microsoft.Extensions.Logging;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Messages;
+using Mommie.Replication.State;
 using Mommie.Runtime.Hosting.Observing;
 using Mommie.Runtime.Wire;
 
@@ -9,43 +10,47 @@ namespace Mommie.Replication.Replicas;
 /// <summary>Turns a typed state machine into one over bytes, and a command's exceptions into error answers.</summary>
 internal sealed class CommandExecutor<TCommand, TResult>(
     IStateMachine<TCommand, TResult> machine,
-    ICodec<TCommand> commands,
-    ICodec<TResult> results,
+    ICodec<TCommand>? commandCodec,
+    ICodec<TResult>? resultCodec,
     string node,
     ILogger logger
-) : IStateMachine<ReadOnlyMemory<byte>, Answer>
+) : ICommandExecutor
 {
     // Not a setting: replicas must agree on it.
     private const int MaxResultBytes = 2 << 20;
 
+    private readonly ICodec<TCommand> commands = JsonCodec<TCommand>.For(Usage.Command, commandCodec);
+    private readonly ICodec<TResult> results = resultCodec ?? Codec.Json<TResult>();
     private readonly LogLimiter limiter = new();
 
     public int LatestVersion => machine.LatestVersion;
 
-    public Answer Apply(ReadOnlyMemory<byte> command)
-    {
-        // An exception's own message may vary with the runtime and the locale, so answers do not include it.
-        TCommand decoded;
-        try
-        {
-            decoded = commands.Decode(command.Span);
-        }
-        catch (Exception e) when (!IsMachineFault(e))
-        {
-            return Error(AnswerStatus.Rejected, "the replicas cannot decode the command", e);
-        }
+    public ICheckedState? Checked => machine is ICheckedState { NeedsCheck: true } state ? state : null;
 
+    // Exceptions are classified after the stack has unwound, when what the command allocated can be collected.
+    public Answer Apply(Call call)
+    {
+        var (status, step) = (AnswerStatus.Rejected, "the replicas cannot decode the command");
         try
         {
-            return Encode(machine.Apply(decoded));
+            var command = Decode(call);
+            (status, step) = (AnswerStatus.Failed, null);
+            var result = machine.Apply(command);
+            step = "the command was executed, but its result cannot be serialised";
+            return Encode(call, result);
         }
-        catch (CommandRejectedException e)
+        catch (CommandRejectedException e) when (step is null)
         {
-            return Answer.Error(AnswerStatus.Rejected, e.Message);
+            return Answer.Reject(e.Message);
         }
-        catch (Exception e) when (!IsMachineFault(e))
+        catch (Exception e)
         {
-            return Error(AnswerStatus.Failed, $"the state machine threw {e.GetType().Name}", e);
+            if (MachineFaults.Includes(e))
+            {
+                throw;
+            }
+
+            return Error(status, step ?? $"the state machine threw {e.GetType().Name}", e);
         }
     }
 
@@ -55,38 +60,31 @@ internal sealed class CommandExecutor<TCommand, TResult>(
 
     public void UseVersion(int version) => machine.UseVersion(version);
 
-    // Other replicas would not get such an exception, so answering it would make this one diverge.
-    private static bool IsMachineFault(Exception e) =>
-        e switch
-        {
-            // BinaryReader's response to a truncated command.
-            EndOfStreamException => false,
-            OutOfMemoryException or InsufficientExecutionStackException or ThreadInterruptedException => true,
-            IOException or UnauthorizedAccessException or TimeoutException or OperationCanceledException => true,
-            TypeLoadException or MissingMemberException or BadImageFormatException or ReflectionTypeLoadException =>
-                true,
-            AggregateException all => all.InnerExceptions.Any(IsMachineFault),
-            _ => e.InnerException is { } cause && IsMachineFault(cause),
-        };
+    // A client of the first release may still call a service of format 2.
+    private static CodecContext.Scope? EnterFormatOf(Call call) =>
+        call.Kind == CallKind.Command && CodecContext.Current is { IsLegacy: false }
+            ? CodecContext.OfOldClient.Enter()
+            : null;
 
-    private Answer Encode(TResult result)
+    private TCommand Decode(Call call)
     {
-        try
-        {
-            var bytes = results.Encode(result);
-            return bytes.Length <= MaxResultBytes
-                ? Answer.Ok(bytes)
-                : Answer.Error(
-                    AnswerStatus.Failed,
-                    $"the command was executed, but its result takes {bytes.Length} bytes and the limit is {MaxResultBytes}"
-                );
-        }
-        catch (Exception e) when (!IsMachineFault(e))
-        {
-            return Error(AnswerStatus.Failed, "the command was executed, but its result cannot be serialised", e);
-        }
+        using var scope = EnterFormatOf(call);
+        return commands.Decode(call.Payload.Span);
     }
 
+    private Answer Encode(Call call, TResult result)
+    {
+        using var scope = EnterFormatOf(call);
+        var bytes = results.Encode(result);
+        return bytes.Length <= MaxResultBytes
+            ? Answer.Ok(bytes)
+            : Answer.Error(
+                AnswerStatus.Failed,
+                $"the command was executed, but its result takes {bytes.Length} bytes and the limit is {MaxResultBytes}"
+            );
+    }
+
+    // An exception's own message may vary with the runtime and the locale, so answers include only the codec's.
     private Answer Error(AnswerStatus status, string reason, Exception cause)
     {
         if (limiter.Allows(TimeSpan.FromMilliseconds(Environment.TickCount64)))
@@ -94,6 +92,11 @@ internal sealed class CommandExecutor<TCommand, TResult>(
             ReplicationLog.CommandFailed(logger, node, reason, cause);
         }
 
-        return Answer.Error(status, $"{reason}; the replicas' logs have the details");
+        return Answer.Error(
+            status,
+            cause is UnsupportedValueException && CodecContext.Current is not { IsLegacy: true }
+                ? $"{reason}: {cause.Message}"
+                : $"{reason}; the replicas' logs have the details"
+        );
     }
 }

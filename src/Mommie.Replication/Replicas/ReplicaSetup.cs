@@ -1,4 +1,6 @@
+using Microsoft.Extensions.Logging;
 using Mommie.Replication.Backups;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Hosting;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Nodes;
@@ -8,30 +10,62 @@ namespace Mommie.Replication.Replicas;
 /// <summary>Assembles a replica from its directory and its state.</summary>
 internal static class ReplicaSetup
 {
-    /// <exception cref="SettingException">The directory, or the backup that its plan names, cannot be used.</exception>
-    public static NodeSetup Open(ServiceDirectory keys, string name, ReplicatedState state, ReplicationOptions options)
+    /// <exception cref="SettingException">The directory, the state's type, or the backup that the plan names cannot be used.</exception>
+    public static NodeSetup Open(
+        ServiceDirectory keys,
+        string name,
+        Func<ICommandExecutor> create,
+        ReplicationOptions options,
+        ILogger logger
+    )
     {
-        var setup = keys.Open(name, keys.Protocol.Application(state, null), options);
+        var state = new ReplicatedState(new(create, keys.Format, name, logger), name, keys.Operator, logger);
+        var supervisor = new ReplicaSupervisor(keys, name, state, logger);
+        var setup = keys.Open(name, keys.Protocol.Application(supervisor, null), options);
         try
         {
-            InstalledVersion.Write(keys.DirectoryOf(name), state.LatestVersion);
-            if (setup.Plan.Backup is { } hash)
-            {
-                state.Origin = () => ReadBackup(Path.Combine(keys.DirectoryOf(name), BackupFile.Name), hash);
-            }
-
-            // A first start must fail here rather than at its first command. Later starts usually have a snapshot instead.
-            if (!setup.Directory!.IsUsed)
-            {
-                state.LoadOrigin();
-            }
-
-            return setup;
+            Prepare(state, new(keys.DirectoryOf(name)), setup);
+            return setup with { Extension = supervisor };
         }
-        catch
+        catch (Exception e)
         {
             setup.Release();
+            if (e is UnsupportedValueException)
+            {
+                throw new SettingException($"{name} refuses its state machine: {e.Message}");
+            }
+
             throw;
+        }
+    }
+
+    /// <summary>What the operator does about a diverged replica.</summary>
+    public static string FixFor(ReplicaFiles files) =>
+        $"If only its answers were wrong, install the others' build and delete {files.DivergedPath}. "
+        + "Otherwise, restore the service from `mommie backup --final`";
+
+    private static void Prepare(ReplicatedState state, ReplicaFiles files, NodeSetup setup)
+    {
+        if (files.Diverged is { } reason)
+        {
+            throw new SettingException($"{reason}, so it does not start. {FixFor(files)}");
+        }
+
+        files.Install(state.Machine.LatestVersion, CodecContext.LatestFormat);
+        state.Skipped = files.Skipped;
+        if (setup.Plan.Backup is { } hash)
+        {
+            state.Origin = () => ReadBackup(Path.Combine(files.Directory, BackupFile.Name), hash);
+        }
+
+        // A first start must fail here rather than at its first command. Later starts usually have a snapshot instead.
+        if (!setup.Directory!.IsUsed)
+        {
+            state.LoadOrigin();
+            if (!state.Machine.IsLegacy)
+            {
+                state.Machine.Snapshot();
+            }
         }
     }
 

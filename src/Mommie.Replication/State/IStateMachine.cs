@@ -16,7 +16,7 @@ public interface IStateMachine<in TCommand, out TResult>
     /// <summary>Executes a command.</summary>
     /// <remarks>
     /// An exception fails the command at every replica, and changes made before it stay. An exception that reports a fault of
-    /// this machine, such as <see cref="IOException"/> or <see cref="OutOfMemoryException"/>, stops this replica instead.
+    /// this machine, such as <see cref="IOException"/>, or <see cref="OutOfMemoryException"/> on a full heap, stops this replica instead.
     /// </remarks>
     /// <param name="command">The command.</param>
     /// <returns>The result.</returns>

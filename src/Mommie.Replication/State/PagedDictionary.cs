@@ -1,5 +1,6 @@
 using System.Collections;
 using System.Diagnostics.CodeAnalysis;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.State;
 using Mommie.Runtime.Wire;
 
@@ -20,8 +21,8 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     : IReadOnlyDictionary<TKey, TValue>
     where TKey : notnull
 {
-    private readonly ICodec<TKey> keys = keyCodec ?? Codec.Json<TKey>();
-    private readonly ICodec<TValue> values = valueCodec ?? Codec.Json<TValue>();
+    private readonly ICodec<TKey> keys = JsonCodec<TKey>.For(Usage.Key, keyCodec);
+    private readonly ICodec<TValue> values = JsonCodec<TValue>.For(Usage.Value, valueCodec);
 
     // One trie per size class, so that a small write never rewrites a large value. These sizes are part of the page format.
     private readonly PageTrie[] tries =
@@ -31,6 +32,9 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         new(maxEntryBytes: Page.MaxLength, maxPageBytes: 32 << 10),
     ];
 
+    // That of its pages. It is remembered for readers outside the replica's event loop.
+    private CodecContext context = CodecContext.Current?.Settled ?? CodecContext.Latest;
+
     /// <inheritdoc/>
     public int Count => tries.Sum(trie => trie.Count);
 
@@ -38,34 +42,20 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     public long ByteCount => tries[0].ByteCount + tries[1].ByteCount + tries[2].ByteCount;
 
     /// <inheritdoc/>
-    public IEnumerable<TKey> Keys => Entries().Select(entry => keys.Decode(entry.Key.Span));
+    public IEnumerable<TKey> Keys => Entries().Select(entry => Decode(keys, entry.Key));
 
     /// <inheritdoc/>
-    public IEnumerable<TValue> Values => Entries().Select(entry => values.Decode(entry.Value.Span));
+    public IEnumerable<TValue> Values => Entries().Select(entry => Decode(values, entry.Value));
 
     /// <summary>Gets or sets the value of a key.</summary>
     /// <param name="key">The key.</param>
     /// <exception cref="KeyNotFoundException">The key that is read has no value.</exception>
     /// <exception cref="ArgumentException">The key and value do not fit <see cref="Page.MaxLength"/>.</exception>
+    /// <exception cref="NotSupportedException">The key or value would not come back as it is. Nothing was changed.</exception>
     public TValue this[TKey key]
     {
         get => TryGetValue(key, out var value) ? value : throw new KeyNotFoundException($"there is no key '{key}'");
-        set
-        {
-            var entry = new PageEntry(keys.Encode(key), values.Encode(value));
-            var (hash, home) = (PageTrie.Hash(entry.Key.Span), TrieOf(entry));
-            foreach (var trie in tries)
-            {
-                if (trie == home)
-                {
-                    trie.Set(hash, entry);
-                }
-                else
-                {
-                    trie.Remove(hash, entry.Key.Span);
-                }
-            }
-        }
+        set => Set(new(Encode(keys, key), Encode(values, value)));
     }
 
     /// <inheritdoc/>
@@ -75,7 +65,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     public bool TryGetValue(TKey key, [MaybeNullWhen(false)] out TValue value)
     {
         var found = Find(key);
-        value = found is { } entry ? values.Decode(entry.Value.Span) : default;
+        value = found is { } entry ? Decode(values, entry.Value) : default;
         return found is not null;
     }
 
@@ -84,7 +74,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     /// <returns>Whether it had a value.</returns>
     public bool Remove(TKey key)
     {
-        var encoded = keys.Encode(key);
+        var encoded = Encode(keys, key);
         var hash = PageTrie.Hash(encoded);
         return tries.Any(trie => trie.Remove(hash, encoded));
     }
@@ -107,20 +97,95 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     /// <exception cref="InvalidDataException">A page is malformed.</exception>
     public void Restore(IReadOnlyList<Page> pages)
     {
-        var byClass = pages.ToLookup(page => TrieOf(PageEntry.First(page)));
+        context = CodecContext.Current?.Settled ?? context;
+        var migration = CodecContext.Current is { IsMigrating: true } current ? current : null;
+        var byClass = (migration is null ? pages : []).ToLookup(page => TrieOf(PageEntry.First(page)));
         foreach (var trie in tries)
         {
             trie.Restore(byClass[trie]);
+        }
+
+        if (migration is not null)
+        {
+            Migrate(pages, migration);
         }
     }
 
     /// <inheritdoc/>
     public IEnumerator<KeyValuePair<TKey, TValue>> GetEnumerator() =>
         Entries()
-            .Select(entry => KeyValuePair.Create(keys.Decode(entry.Key.Span), values.Decode(entry.Value.Span)))
+            .Select(entry => KeyValuePair.Create(Decode(keys, entry.Key), Decode(values, entry.Value)))
             .GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+
+    // A codec of the application's own keeps its bytes, unless it is built on the JSON codec.
+    private static ReadOnlyMemory<byte> Reencode<T>(ICodec<T> codec, ReadOnlyMemory<byte> bytes, CodecContext migration)
+    {
+        var before = migration.Migrated;
+        try
+        {
+            var value = codec.Decode(bytes.Span);
+            return migration.Migrated == before ? bytes : codec.Encode(value);
+        }
+        catch (Exception e) when (migration.Migrated == before && LegacyJson.IsRefusal(e))
+        {
+            return bytes;
+        }
+    }
+
+    private void Migrate(IReadOnlyList<Page> pages, CodecContext migration)
+    {
+        var count = 0;
+        foreach (var entry in pages.SelectMany(page => PageEntry.All(page.Bytes)))
+        {
+            Set(new(Reencode(keys, entry.Key, migration), Reencode(values, entry.Value, migration)));
+            if (Count != ++count)
+            {
+                throw new UnsupportedValueException(
+                    $"two stored keys of type {typeof(TKey).Name} decode to the same value: remove one of them"
+                );
+            }
+        }
+    }
+
+    private CodecContext.Scope Enter()
+    {
+        if (CodecContext.Current is { IsMigrating: false, IsRestoring: false } current && current != context)
+        {
+            context = current;
+        }
+
+        return context.Enter();
+    }
+
+    private byte[] Encode<T>(ICodec<T> codec, T value)
+    {
+        using var scope = Enter();
+        return codec.Encode(value);
+    }
+
+    private T Decode<T>(ICodec<T> codec, ReadOnlyMemory<byte> bytes)
+    {
+        using var scope = Enter();
+        return codec.Decode(bytes.Span);
+    }
+
+    private void Set(PageEntry entry)
+    {
+        var (hash, home) = (PageTrie.Hash(entry.Key.Span), TrieOf(entry));
+        foreach (var trie in tries)
+        {
+            if (trie == home)
+            {
+                trie.Set(hash, entry);
+            }
+            else
+            {
+                trie.Remove(hash, entry.Key.Span);
+            }
+        }
+    }
 
     private PageTrie TrieOf(PageEntry entry)
     {
@@ -139,7 +204,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
 
     private PageEntry? Find(TKey key)
     {
-        var encoded = keys.Encode(key);
+        var encoded = Encode(keys, key);
         var hash = PageTrie.Hash(encoded);
         foreach (var trie in tries)
         {

@@ -85,7 +85,12 @@ internal sealed class ChunkHost : IDisposable
             var payer = opened[^1].Statement.Issuer;
             var present = content.Pin(statement, roots).ToList();
             admission ??= new();
-            if (!content.IsCharged(statement) && !HasRoom(payer, roots))
+            if (Oversized(roots) is var (root, limit))
+            {
+                log.TooLarge(payer, root.Type, root.Id.Length, limit);
+                admission.Deferred.Add(i);
+            }
+            else if (!content.IsCharged(statement) && !HasRoom(payer, roots))
             {
                 log.QuotaFull(payer, content.Quota.LimitOf(payer));
                 admission.Deferred.Add(i);
@@ -96,6 +101,11 @@ internal sealed class ChunkHost : IDisposable
             {
                 waiter ??= new(peer, channel, message.ToArray(), payer, loop.Now);
                 waiter.Awaited.UnionWith(awaited);
+                foreach (var (id, type) in roots)
+                {
+                    waiter.Types.TryAdd(id, type);
+                }
+
                 present.ForEach(value => waiter.Pinned.TryAdd(value.Id, value));
                 admission.Deferred.Add(i);
             }
@@ -181,10 +191,31 @@ internal sealed class ChunkHost : IDisposable
 
     // The declared size of a missing value is an upper bound: it may share chunks with those that are charged.
     private bool HasRoom(Principal payer, IReadOnlyList<RootReference> roots) =>
-        roots.Aggregate(
-            content.Quota.RoomOf(payer),
-            (room, root) => room < 0 || content.Store.Find(root.Id) is not null ? room : room - root.Id.Cost()
-        ) >= 0;
+        roots
+            .GroupBy(root => root.Type)
+            .All(ofType =>
+                ofType.Aggregate(
+                    content.Quota.RoomOf(payer, ofType.Key),
+                    (room, root) => room < 0 || content.Store.Find(root.Id) is not null ? room : room - root.Id.Cost()
+                ) >= 0
+            );
+
+    // One page is free, so that the limit is that of the sender's own check.
+    private (RootReference Root, long Limit)? Oversized(IReadOnlyList<RootReference> roots)
+    {
+        foreach (var root in roots)
+        {
+            if (
+                setup.Extension?.SizeLimitOf(root.Type) is { } limit
+                && (root.Id.Length > limit || root.Id.Cost() - ChunkSizes.Overhead > limit)
+            )
+            {
+                return (root, limit);
+            }
+        }
+
+        return null;
+    }
 
     // The roots that a statement has to wait for. Starts fetching or storing each.
     private List<ChunkId> Awaited(

@@ -5,36 +5,44 @@ using Mommie.Runtime.Wire.Chunks;
 namespace Mommie.Runtime.Hosting.Chunks;
 
 /// <summary>
-/// Counts, for each principal, the distinct chunks that the node keeps on its account. Reference counts make the cost of a
-/// charge proportional to the chunks that are new.
+/// Counts, for each principal and TYPE, the distinct chunks that the node keeps on its account. Values of one TYPE cannot shut
+/// out those of another, such as the checkpoint that would retire them. Reference counts make the cost of a charge
+/// proportional to the chunks that are new.
 /// </summary>
 internal sealed class ChunkQuota(Plan plan, HostLimits limits)
 {
-    private readonly Dictionary<Principal, Account> accounts = [];
+    private readonly Dictionary<Principal, Dictionary<string, Account>> accounts = [];
 
-    /// <summary>The quota of a principal. One without an address is a client, whose values come from calls.</summary>
-    public long LimitOf(Principal payer) => AccountOf(payer).Limit;
+    /// <summary>A principal's quota for each TYPE. One without an address is a client, whose values come from calls.</summary>
+    public long LimitOf(Principal payer) => AccountsOf(payer).Values.First().Limit;
 
     /// <summary>What is left of it; negative if the last charge exceeded it.</summary>
-    public long RoomOf(Principal payer) => AccountOf(payer).Limit - AccountOf(payer).Used;
+    public long RoomOf(Principal payer, string type) => AccountsOf(payer)[type].Room;
 
-    /// <summary>The principals that are charged anything.</summary>
+    /// <summary>What is left for all TYPEs together.</summary>
+    public long RoomOf(Principal payer) => AccountsOf(payer).Values.Sum(account => Math.Max(account.Room, 0));
+
+    /// <summary>The principals that are charged anything, each with its fullest account.</summary>
     public IEnumerable<(Principal Payer, long Used, long Limit)> Usage =>
-        accounts.Where(a => a.Value.Used > 0).Select(a => (a.Key, a.Value.Used, a.Value.Limit));
+        accounts
+            .Select(a => (a.Key, Used: a.Value.Values.Max(account => account.Used), LimitOf(a.Key)))
+            .Where(usage => usage.Used > 0);
 
-    public void Charge(Principal payer, Content content) => AccountOf(payer).Add(content.Root);
+    public void Charge(Principal payer, string type, Content content) => AccountsOf(payer)[type].Add(content.Root);
 
-    public void Refund(Principal payer, Content content) => AccountOf(payer).Remove(content.Root);
+    public void Refund(Principal payer, string type, Content content) => AccountsOf(payer)[type].Remove(content.Root);
 
-    private Account AccountOf(Principal payer)
+    private Dictionary<string, Account> AccountsOf(Principal payer)
     {
-        if (!accounts.TryGetValue(payer, out var account))
+        if (!accounts.TryGetValue(payer, out var byType))
         {
             var isServer = plan.Principals.Any(p => p.Name == payer.Name && p.Address is not null);
-            accounts[payer] = account = new(isServer ? limits.ChunkBytes : limits.IssuerBytes);
+            var limit = isServer ? limits.ChunkBytes : limits.IssuerBytes;
+            accounts[payer] = byType = plan.Chunking!.DistinctBy(line => line.Type)
+                .ToDictionary(line => line.Type, _ => new Account(limit));
         }
 
-        return account;
+        return byType;
     }
 
     private sealed class Account(long limit)
@@ -45,6 +53,8 @@ internal sealed class ChunkQuota(Plan plan, HostLimits limits)
         public long Limit => limit;
 
         public long Used { get; private set; }
+
+        public long Room => limit - Used;
 
         public void Add(IChunk chunk)
         {

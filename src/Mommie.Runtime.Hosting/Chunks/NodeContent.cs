@@ -9,8 +9,11 @@ namespace Mommie.Runtime.Hosting.Chunks;
 /// <summary>The chunks of one start of a node, with the statements that pin them and the principals that pay for them.</summary>
 internal sealed class NodeContent(Plan plan, HostLimits limits)
 {
-    private readonly ConditionalWeakTable<WireStatement, List<Content>> pins = [];
-    private readonly Dictionary<WireStatement, (Principal Payer, List<Content> Contents)> charged = [];
+    private readonly ConditionalWeakTable<WireStatement, List<(string Type, Content Value)>> pins = [];
+    private readonly Dictionary<
+        WireStatement,
+        (Principal Payer, List<(string Type, Content Value)> Contents)
+    > charged = [];
 
     public ChunkStore Store { get; } = new([.. plan.Chunking!.Select(line => line.Type)], limits.HashesShortFields);
 
@@ -25,9 +28,17 @@ internal sealed class NodeContent(Plan plan, HostLimits limits)
             return [];
         }
 
-        List<Content> present = [.. roots.Select(root => Store.Find(root.Id)).OfType<Content>()];
+        var present = new List<(string Type, Content Value)>(roots.Count);
+        foreach (var root in roots)
+        {
+            if (Store.Find(root.Id) is { } value)
+            {
+                present.Add((root.Type, value));
+            }
+        }
+
         pins.AddOrUpdate(statement, present);
-        return present;
+        return present.ConvertAll(content => content.Value);
     }
 
     public bool IsCharged(WireStatement statement) => charged.ContainsKey(statement);
@@ -37,7 +48,7 @@ internal sealed class NodeContent(Plan plan, HostLimits limits)
     {
         if (pins.TryGetValue(statement, out var contents) && charged.TryAdd(statement, (payer, contents)))
         {
-            contents.ForEach(content => Quota.Charge(payer, content));
+            contents.ForEach(content => Quota.Charge(payer, content.Type, content.Value));
         }
     }
 
@@ -48,7 +59,7 @@ internal sealed class NodeContent(Plan plan, HostLimits limits)
     {
         if (charged.Remove(statement, out var charge))
         {
-            charge.Contents.ForEach(content => Quota.Refund(charge.Payer, content));
+            charge.Contents.ForEach(content => Quota.Refund(charge.Payer, content.Type, content.Value));
         }
     }
 

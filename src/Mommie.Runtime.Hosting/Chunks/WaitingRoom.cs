@@ -30,6 +30,9 @@ internal sealed class WaitingMessage(Peer peer, Principal? channel, byte[] bytes
     /// <summary>The roots that it still waits for.</summary>
     public HashSet<ChunkId> Awaited { get; } = [];
 
+    /// <summary>By root, the TYPE on whose account it is charged.</summary>
+    public Dictionary<ChunkId, string> Types { get; } = [];
+
     /// <summary>The content that is there already.</summary>
     public Dictionary<ChunkId, Content> Pinned { get; } = [];
 }
@@ -57,7 +60,7 @@ internal sealed class WaitingRoom(ChunkQuota quota, long bytesPerSender)
     {
         foreach (var content in message.Pinned.Values)
         {
-            quota.Charge(message.Payer, content);
+            quota.Charge(message.Payer, message.Types[content.Id], content);
         }
 
         var key = (Sender: message.Peer.Principal, message.Digest);
@@ -88,7 +91,7 @@ internal sealed class WaitingRoom(ChunkQuota quota, long bytesPerSender)
         {
             if (message.Pinned.TryAdd(content.Id, content))
             {
-                quota.Charge(message.Payer, content);
+                quota.Charge(message.Payer, message.Types[content.Id], content);
             }
         }
     }
@@ -148,7 +151,7 @@ internal sealed class WaitingRoom(ChunkQuota quota, long bytesPerSender)
 
         foreach (var content in message.Pinned.Values)
         {
-            quota.Refund(message.Payer, content);
+            quota.Refund(message.Payer, message.Types[content.Id], content);
         }
     }
 

@@ -44,6 +44,9 @@ internal enum FrameKind : byte
 
     /// <summary>The chunk that was requested first among those still open, or nothing if the sender lacks it.</summary>
     Chunk = 13,
+
+    /// <summary>For the receiver's extension. Not acknowledged.</summary>
+    Report = 14,
 }
 
 /// <summary>
@@ -115,7 +118,8 @@ internal sealed class FrameBuffer : IBufferWriter<byte>
 
     /// <summary>Whether a frame carries statements.</summary>
     public static bool IsMessage(FrameKind kind) =>
-        kind is not (FrameKind.Acknowledgement or FrameKind.Alive or FrameKind.Watermark) && !IsAboutChunks(kind);
+        kind is not (FrameKind.Acknowledgement or FrameKind.Alive or FrameKind.Watermark or FrameKind.Report)
+        && !IsAboutChunks(kind);
 
     public static bool IsAboutChunks(FrameKind kind) =>
         kind is FrameKind.Value or FrameKind.ChunkRequest or FrameKind.Chunk;

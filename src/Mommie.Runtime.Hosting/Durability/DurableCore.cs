@@ -85,6 +85,12 @@ internal sealed class DurableCore : INodeCore
     /// <inheritdoc cref="GroupCommit.Flushes"/>
     public long Flushes => commit.Flushes;
 
+    /// <summary>Whether its time stands still until <see cref="GoOn"/>.</summary>
+    public bool IsWaiting => isWaiting;
+
+    /// <inheritdoc cref="GroupCommit.Flush"/>
+    public Task? Flush => commit.Flush;
+
     /// <inheritdoc/>
     public Principal Me => core.Me;
 
@@ -128,7 +134,10 @@ internal sealed class DurableCore : INodeCore
     /// <exception cref="LogException">It cannot go on from its log.</exception>
     public void Start(TimeSpan now)
     {
-        var recovery = new Recovery(core, outbound, Guard, calls, snapshot, parts, Recalled, Delivered);
+        var recovery = new Recovery(core, outbound, Guard, calls, snapshot, parts, Recalled, Delivered)
+        {
+            ChecksEffects = setup.ChecksReplay,
+        };
         recovery.Play(log, Cancellation);
         RollbackFence.CheckAtStart(setup, Guard);
         outbound.GoLive();
@@ -177,6 +186,9 @@ internal sealed class DurableCore : INodeCore
 
     /// <summary>Appends an entry for <see cref="IDurablePart.Replay"/>. It waits for the next flush, or for <see cref="Hurry"/>.</summary>
     public void Log(EntryKind kind, ReadOnlySpan<byte> payload) => commit.Entries.OfPart(kind, payload);
+
+    /// <inheritdoc cref="ExtensionHost.Witness"/>
+    public void Witness(long digest) => outbound.Fingerprint.Add(digest);
 
     /// <summary>
     /// Others can reach the node again. Until then no delay ends at it: it would take its own absence for a failure of theirs.

@@ -36,6 +36,9 @@ internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
     /// <summary>Whether a flush is under way.</summary>
     public bool IsWriting => isWriting;
 
+    /// <summary>The flush that is under way; null if there is none.</summary>
+    public Task? Flush => isWriting ? lastWrite : null;
+
     /// <summary>Does something when all entries so far are on disk, after everything that was to be done before.</summary>
     public void Then(Action effect)
     {

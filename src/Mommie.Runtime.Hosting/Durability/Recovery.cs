@@ -32,6 +32,9 @@ internal sealed class Recovery(
     private EntryKind last;
     private bool isAtRest;
 
+    /// <inheritdoc cref="NodeSetup.ChecksReplay"/>
+    public bool ChecksEffects { private get; init; } = true;
+
     /// <summary>The format of the last entries.</summary>
     public int Format { get; private set; } = 1;
 
@@ -155,7 +158,10 @@ internal sealed class Recovery(
             }
         }
 
-        throw reader.Malformed($"an entry of the unknown kind {(byte)kind}");
+        if (kind != EntryKind.Extension || ChecksEffects)
+        {
+            throw reader.Malformed($"an entry of the unknown kind {(byte)kind}");
+        }
     }
 
     private void SwitchFormat(EntryReader reader)
@@ -216,7 +222,7 @@ internal sealed class Recovery(
 
     private void Compare(ulong? before)
     {
-        if (effects != before)
+        if (effects != before && ChecksEffects)
         {
             throw new LogException(
                 $"{core.Me} does not do again what its log says that it did: its application answers differently when it is called "

@@ -28,7 +28,7 @@ internal sealed class Revisions : IDurablePart
     }
 
     /// <inheritdoc/>
-    public SectionKind Section => SectionKind.Revisions;
+    public SectionKind? Section => SectionKind.Revisions;
 
     /// <inheritdoc/>
     public void Save(SnapshotWriter writer) => writer.Block(Encode());

@@ -22,6 +22,9 @@ internal sealed class MonitoringServer : IHostedService, IHttpApplication<HttpCo
     // Scrapers must not use up the file descriptors of the node.
     private const int MostConnections = 64;
 
+    // Idle connections must not keep probes out for as long as it takes an orchestrator to restart the node.
+    private static readonly TimeSpan IdleTime = TimeSpan.FromSeconds(2);
+
     private readonly IServiceProvider services;
     private readonly KestrelServer kestrel;
     private readonly RequestDelegate pipeline;
@@ -36,6 +39,8 @@ internal sealed class MonitoringServer : IHostedService, IHttpApplication<HttpCo
         pipeline = app.Build();
         var options = new KestrelServerOptions { AddServerHeader = false, ApplicationServices = services };
         options.Limits.MaxConcurrentConnections = MostConnections;
+        options.Limits.KeepAliveTimeout = IdleTime;
+        options.Limits.RequestHeadersTimeout = IdleTime;
         options.Listen(address);
         var transport = new SocketTransportFactory(
             Options.Create(new SocketTransportOptions()),

@@ -30,18 +30,75 @@ internal sealed class NodeGauges
 
     private static void Create(Meter meter, Func<NodeReport> report)
     {
-        meter.CreateObservableGauge("mommie.ready", () => NodeHealth.Readiness(report()).IsHealthy ? 1L : 0L);
-        meter.CreateObservableGauge("mommie.plan.revision", () => (long)report().Revision);
-        Gauge("mommie.progress", null, f => f.Progress.Select(v => Tagged(v.Value, "variable", v.Key)));
-        Gauge("mommie.peer.connected", null, f => Servers(f, peer => peer.IsConnected ? 1 : 0));
-        Gauge("mommie.peer.pending", "{statement}", f => Servers(f, peer => peer.Pending));
-        Gauge("mommie.peer.lag", "s", f => Servers(f, peer => peer.LagSeconds));
-        Gauge("mommie.quota.used", "By", f => [new(f.QuotaUsed.Values.DefaultIfEmpty().Max())]);
-        Gauge("mommie.quota.utilization", null, f => [new(f.Quotas().Select(q => q.Share()).DefaultIfEmpty().Max())]);
-        Gauge("mommie.quota.limit", "By", f => [new(f.QuotaBytes)]);
+        meter.CreateObservableGauge(
+            "mommie.ready",
+            () => NodeHealth.Readiness(report()).IsHealthy ? 1L : 0L,
+            null,
+            "1 if the node is ready"
+        );
+        meter.CreateObservableGauge(
+            "mommie.plan.revision",
+            () => (long)report().Revision,
+            null,
+            "Revision of the running plan"
+        );
+        Gauge(
+            "mommie.progress",
+            null,
+            "Term, view and last applied position",
+            f => f.Progress.Select(v => Tagged(v.Value, "variable", v.Key))
+        );
+        Gauge(
+            "mommie.leader",
+            null,
+            "1 for the replica that this one follows, or is",
+            f => f.Leader is null ? [] : [Tagged(1, "leader", f.Leader)]
+        );
+        Gauge("mommie.log.flush.age", "s", "Age of the flush under way", f => [new(f.FlushSeconds)]);
+        Gauge(
+            "mommie.peer.connected",
+            null,
+            "1 if the peer is connected",
+            f => Servers(f, peer => peer.IsConnected ? 1 : 0)
+        );
+        Gauge(
+            "mommie.peer.pending",
+            "{statement}",
+            "Statements that the peer has not acknowledged",
+            f => Servers(f, peer => peer.Pending)
+        );
+        Gauge(
+            "mommie.peer.lag",
+            "s",
+            "Age of the oldest unacknowledged statement",
+            f => Servers(f, peer => peer.LagSeconds)
+        );
+        Gauge(
+            "mommie.quota.used",
+            "By",
+            "Largest use of a statement quota",
+            f => [new(f.QuotaUsed.Values.DefaultIfEmpty().Max())]
+        );
+        Gauge(
+            "mommie.quota.utilization",
+            null,
+            "Share used of the fullest quota",
+            f => [new(f.Quotas().Select(q => q.Share()).DefaultIfEmpty().Max())]
+        );
+        Gauge("mommie.quota.limit", "By", "Statement quota of each issuer", f => [new(f.QuotaBytes)]);
 
-        void Gauge(string name, string? unit, Func<NodeFigures, IEnumerable<Measurement<double>>> measure) =>
-            meter.CreateObservableGauge(name, () => report().Figures is { } figures ? measure(figures) : [], unit);
+        void Gauge(
+            string name,
+            string? unit,
+            string description,
+            Func<NodeFigures, IEnumerable<Measurement<double>>> measure
+        ) =>
+            meter.CreateObservableGauge(
+                name,
+                () => report().Figures is { } figures ? measure(figures) : [],
+                unit,
+                description
+            );
     }
 
     // A series for each client would be thousands.

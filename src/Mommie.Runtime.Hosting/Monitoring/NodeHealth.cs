@@ -22,11 +22,19 @@ internal sealed record NodeHealth(string? Error, IReadOnlyList<string> Warnings)
             []
         );
 
-    /// <summary>Passes if the node has recovered and is connected to a majority.</summary>
+    /// <summary>Passes if the node has recovered, can flush its log, and is connected to a majority.</summary>
     public static NodeHealth Readiness(NodeReport node) =>
         node.Figures is { } figures
-            ? new(Isolation(node, figures), [.. MissingPeers(node, figures), .. FullQuotas(node, figures)])
+            ? new(
+                Stall(node, figures) ?? Isolation(node, figures),
+                [.. MissingPeers(node, figures), .. FullQuotas(node, figures)]
+            )
             : new(Liveness(node).Error ?? $"{node.Name} is still starting", []);
+
+    private static string? Stall(NodeReport node, NodeFigures figures) =>
+        figures.IsStalled()
+            ? $"the disk of {node.Name} has stalled: a flush has taken {(long)figures.FlushSeconds} s so far"
+            : null;
 
     // A server needs a majority of its own role, itself included. A client needs a majority of any role that it talks to.
     private static string? Isolation(NodeReport node, NodeFigures figures)

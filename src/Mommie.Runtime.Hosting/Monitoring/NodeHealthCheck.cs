@@ -5,11 +5,22 @@ namespace Mommie.Runtime.Hosting.Monitoring;
 /// <summary>A liveness or readiness check over the nodes of this process; the worst node decides.</summary>
 /// <param name="judge">Checks one node.</param>
 /// <param name="withoutNodes">The result while no node exists.</param>
-/// <param name="directory">Selects nodes by their key directory; null for all.</param>
-internal sealed class NodeHealthCheck(Func<NodeReport, NodeHealth> judge, HealthStatus withoutNodes, string? directory)
-    : IHealthCheck
+/// <param name="directories">Select nodes by their key directory; null selects all.</param>
+internal sealed class NodeHealthCheck(
+    Func<NodeReport, NodeHealth> judge,
+    HealthStatus withoutNodes,
+    List<string?> directories
+) : IHealthCheck
 {
     private const int MostReasons = 10;
+
+    /// <summary>The factory of its registration.</summary>
+    public IHealthCheck Instance(IServiceProvider services) => this;
+
+    /// <summary>Also checks the nodes of another check.</summary>
+    public void Include(NodeHealthCheck other) => directories.AddRange(other.Directories);
+
+    private List<string?> Directories => directories;
 
     /// <inheritdoc/>
     public async Task<HealthCheckResult> CheckHealthAsync(
@@ -35,7 +46,9 @@ internal sealed class NodeHealthCheck(Func<NodeReport, NodeHealth> judge, Health
 
     private static string Normalised(string path) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
 
-    private bool IsSelected(NodeMonitor monitor) =>
+    private bool IsSelected(NodeMonitor monitor) => directories.Exists(directory => IsIn(monitor, directory));
+
+    private static bool IsIn(NodeMonitor monitor, string? directory) =>
         directory is null
         || monitor
             .Directories.Select(Normalised)

@@ -59,7 +59,11 @@ internal sealed class NodeInspector(Node node)
             node.Setup.Log is null
                 ? null
                 : new(counters.LogBytes, counters.SnapshotBytes, counters.Snapshots, node.SnapshotObstacle)
-        );
+        )
+        {
+            Leader = node.Setup.Extension?.Leader,
+            FlushSeconds = node.Flushes.AgeAt(now).TotalSeconds,
+        };
     }
 
     private PeerReport Peer(Outbox outbox, TimeSpan now)

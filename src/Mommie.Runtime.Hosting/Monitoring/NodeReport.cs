@@ -68,6 +68,15 @@ internal sealed record NodeFigures(
     StorageReport? Storage
 )
 {
+    /// <inheritdoc cref="Nodes.INodeExtension.Leader"/>
+    public string? Leader { get; init; }
+
+    /// <summary>How long the flush under way has taken; 0 if there is none.</summary>
+    public double FlushSeconds { get; init; }
+
+    /// <summary>Whether its disk has stalled.</summary>
+    public bool IsStalled() => FlushSeconds >= Observing.FlushWatch.StallTime.TotalSeconds;
+
     /// <summary>Every quota that is in use, for statements or for chunks.</summary>
     public IEnumerable<QuotaReport> Quotas() =>
         QuotaUsed.Select(issuer => new QuotaReport(issuer.Key, issuer.Value, QuotaBytes)).Concat(ChunkQuotas);

@@ -48,7 +48,7 @@ public sealed record HostLimits
     public long IssuerBytes { get; init; } = 64L << 20;
 
     /// <summary>
-    /// The quota for the content of chunked values in one principal's unretired statements, each chunk counted once. A principal
+    /// The quota for the chunked values of each TYPE in one principal's unretired statements, each chunk counted once. A principal
     /// without an address gets <see cref="IssuerBytes"/> instead.
     /// </summary>
     public long ChunkBytes { get; init; } = 4L << 30;

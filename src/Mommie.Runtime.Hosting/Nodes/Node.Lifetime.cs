@@ -20,6 +20,7 @@ internal sealed partial class Node
     private static readonly TimeSpan LastSnapshotTime = TimeSpan.FromSeconds(20);
 
     private readonly TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private bool isWithdrawn;
 
     /// <summary>Ends when the node has ended; fails where it had to stop.</summary>
     public Task Ended => ended.Task;
@@ -97,15 +98,23 @@ internal sealed partial class Node
         Stopped?.Invoke(cause);
     }
 
+    /// <summary>Stops a node between two turns. Its state is consistent, so <see cref="StopAsync"/> still saves it.</summary>
+    public void Withdraw(Exception cause)
+    {
+        isWithdrawn = !ended.Task.IsCompleted;
+        Stop(cause);
+    }
+
     /// <summary>Ends the node in order: the rest of its log is flushed, and then replaced by a snapshot.</summary>
     /// <returns>Whether it was still running.</returns>
     public async Task<bool> StopAsync()
     {
-        if (ended.Task.IsCompleted)
+        if (ended.Task.IsCompleted && !isWithdrawn)
         {
             return false;
         }
 
+        isWithdrawn = false;
         Stop();
         try
         {

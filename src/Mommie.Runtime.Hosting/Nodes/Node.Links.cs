@@ -26,6 +26,7 @@ internal sealed partial class Node
     {
         HostLog.Connected(setup.Logger, Me, link.Peer.Principal);
         link.Traffic = Counters.Traffic;
+        extension?.Greet(link);
         courier.Connected(link);
         if (!connected.Task.IsCompleted)
         {
@@ -69,6 +70,13 @@ internal sealed partial class Node
                 return null;
             case FrameKind.Alive:
                 return null;
+            case FrameKind.Report:
+                if (link.Peer.Session?.Keys is not null || ChannelOf(link) is not null)
+                {
+                    setup.Extension?.Receive(link.Peer.Principal, content);
+                }
+
+                return null;
             case FrameKind.Envelopes or FrameKind.Accepted or FrameKind.Announcement or FrameKind.Question:
                 return Staged(link, kind, content);
             case var _ when chunks is not null && FrameBuffer.IsAboutChunks(kind):
@@ -105,5 +113,19 @@ internal sealed partial class Node
             durable?.GoOn();
             connected.TrySetResult();
         }
+        else if (durable is { IsWaiting: true } && IsMajority([.. reached, Me]))
+        {
+            durable.GoOn();
+        }
+    }
+
+    // Of each role among the servers that this node talks to. The others may be down for good.
+    private bool IsMajority(HashSet<Principal> reached)
+    {
+        var servers = network.Servers.Append(Me).Select(server => server.Name).ToHashSet();
+        return setup
+            .Plan.Principals.Where(p => servers.Contains(p.Name))
+            .GroupBy(p => p.Role)
+            .All(role => 2 * role.Count(p => reached.Contains(new(p.Name))) > role.Count());
     }
 }

@@ -31,6 +31,7 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
     private readonly Inbox inbox;
     private readonly CutLog cuts;
     private readonly ChunkHost? chunks;
+    private readonly ExtensionHost? extension;
     private TimeSpan alarm = TimeSpan.MaxValue;
     private bool isWriteTimed;
 
@@ -50,6 +51,7 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
         this.setup = setup = setup.WithContent();
         this.loop = loop;
         cuts = new(setup.Logger, setup.Self);
+        Flushes = new(setup.Logger, setup.Self);
         durable = setup.Log is { } log
             ? new(setup, log, this, Written)
             {
@@ -63,6 +65,7 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
         Guard = durable?.Guard ?? new();
         Counters = new(
             setup.Self,
+            setup.Plan.Epoch,
             setup.Notary,
             () => core.Counters.Firings,
             () => courier?.Owed ?? 0,
@@ -73,6 +76,12 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
         chunks = setup.Content is null ? null : new(setup, loop, this, core, durable, courier);
         inbox = new(setup, loop, this, core, durable, courier, Counters, chunks);
         network = connect(Counters, this);
+        if (setup.Extension is { } library)
+        {
+            extension = new(library, this, loop, durable);
+            durable?.Add(extension);
+            library.Attach(extension);
+        }
     }
 
     /// <summary>The principal.</summary>
@@ -95,6 +104,9 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
 
     /// <summary>What was counted.</summary>
     public HostCounters Counters { get; }
+
+    /// <summary>How long its disk takes.</summary>
+    public FlushWatch Flushes { get; }
 
     /// <summary>Whether an effect waits for the disk, for the next turn, or for a connected verifier's acknowledgement.</summary>
     public bool IsSending => durable?.HasPendingEffects == true || outputs.Count > 0 || InFlight > 0;
@@ -127,6 +139,7 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
             Flushes = Counters.Flushes,
             LogBytes = Counters.LogBytes,
             RefusedForRoom = Counters.RefusedForRoom,
+            Leader = setup.Extension?.Leader,
         };
 
     /// <inheritdoc/>
@@ -153,6 +166,7 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
             courier.Send();
             chunks?.Send();
             Write();
+            Flushes.Observe(durable?.Flush, loop.Now);
         }
         catch (Exception e)
         {
@@ -171,6 +185,7 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
     /// <inheritdoc/>
     public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing)
     {
+        setup.Extension?.Published(statement);
         chunks?.Publish(statement);
         courier.Publish(statement, citing);
     }
@@ -208,7 +223,8 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
     {
         if (failure is null)
         {
-            CountLog(durable!);
+            Flushes.Observe(durable!.Flush, loop.Now);
+            CountLog(durable);
             loop.Ready(this);
         }
         else
@@ -220,6 +236,7 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
     private void CountLog(DurableCore logged)
     {
         (Counters.Flushes, Counters.LogBytes) = (logged.Flushes, setup.Log!.Length);
+        Counters.FlushSeconds = Flushes.Total.TotalSeconds;
         (Counters.Snapshots, Counters.SnapshotBytes) = (logged.Snapshots, logged.SnapshotBytes);
     }
 
@@ -246,6 +263,8 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
             courier.Beat();
             durable?.Note(courier.Marks());
             cuts.Observe(core.Counters.Cuts, loop.Now);
+            Flushes.Beat(loop.Now);
+            setup.Extension?.Beat(loop.Now);
             loop.After(BeatTime, Beat);
         }
     }

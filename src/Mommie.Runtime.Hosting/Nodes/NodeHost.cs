@@ -101,6 +101,10 @@ public sealed class NodeHost : IAsyncDisposable
     /// <returns>What its loop says between two turns.</returns>
     public Task<NodeStatus> StatusAsync() => loop.InvokeAsync(node.Status);
 
+    /// <summary>The Raft leader or PBFT primary that a replica of Mommie.Replication follows.</summary>
+    /// <returns>Its name; null during an election, and for other nodes.</returns>
+    public Task<string?> LeaderAsync() => loop.InvokeAsync(() => node.Setup.Extension?.Leader);
+
     /// <summary>Ends the node and its connections.</summary>
     /// <returns>When its thread has ended.</returns>
     public ValueTask DisposeAsync() => new(disposed ??= StopAsync());

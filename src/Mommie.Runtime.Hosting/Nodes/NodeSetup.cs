@@ -81,6 +81,12 @@ public sealed record NodeSetup
     /// <summary>Where a node with a log stores chunks; null for its directory.</summary>
     internal IPackDirectory? Packs { get; init; }
 
+    /// <summary>A library's additions to the host; null if there are none.</summary>
+    internal INodeExtension? Extension { get; init; }
+
+    /// <summary>Whether recovery fails if the node does not repeat the effects in its log.</summary>
+    internal bool ChecksReplay { get; init; } = true;
+
     /// <summary>Makes a node of the directory that <c>mommie keys</c> wrote for it.</summary>
     /// <param name="program">The generated program.</param>
     /// <param name="options">The directory, and whose it is.</param>
@@ -182,6 +188,7 @@ public sealed record NodeSetup
     /// <summary>Lets go of keys, certificates and the log.</summary>
     internal void Release()
     {
+        Extension?.Dispose();
         Log?.Dispose();
         Trace?.Dispose();
         (Notary as IDisposable)?.Dispose();

@@ -44,4 +44,7 @@ public sealed record NodeStatus(
 
     /// <summary>How many bytes its log takes; 0 without one.</summary>
     public long LogBytes { get; init; }
+
+    /// <inheritdoc cref="NodeHost.LeaderAsync"/>
+    public string? Leader { get; init; }
 }

@@ -34,6 +34,14 @@ internal sealed partial class ChunkLog(ILogger logger, Principal node, ILoop loo
         }
     }
 
+    public void TooLarge(Principal peer, string type, long bytes, long limit)
+    {
+        if (problems.Allows(loop.Now))
+        {
+            TooLarge(logger, node, peer, type, bytes, limit);
+        }
+    }
+
     public void NotCanonical(string type, IEnumerable<Principal> sources)
     {
         if (problems.Allows(loop.Now))
@@ -72,4 +80,18 @@ internal sealed partial class ChunkLog(ILogger logger, Principal node, ILoop loo
         "{Node} discards a value of {Type} from {Sources}: its Merkle tree is not canonical"
     )]
     private static partial void NotCanonical(ILogger logger, Principal node, string type, string sources);
+
+    [LoggerMessage(
+        74,
+        LogLevel.Warning,
+        "{Node} refuses a statement of {Peer} with {Size} bytes of {Type}: the limit is {Limit}. If that peer is honest, raise HostLimits.CallBytes at every replica"
+    )]
+    private static partial void TooLarge(
+        ILogger logger,
+        Principal node,
+        Principal peer,
+        string type,
+        long size,
+        long limit
+    );
 }

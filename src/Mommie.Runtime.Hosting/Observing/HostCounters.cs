@@ -14,29 +14,89 @@ internal sealed class HostCounters : IDisposable
     private readonly Meter meter;
     private readonly INotary notary;
 
-    public HostCounters(Principal me, INotary notary, Func<long> firings, Func<long> owed, Func<long> held)
+    public HostCounters(
+        Principal me,
+        string epoch,
+        INotary notary,
+        Func<long> firings,
+        Func<long> owed,
+        Func<long> held
+    )
     {
         this.notary = notary;
-        meter = new(new MeterOptions(MeterName) { Tags = [new("mommie.principal", me.Name)] });
-        meter.CreateObservableCounter("mommie.statements.sent", () => Sent, "{statement}");
-        meter.CreateObservableCounter("mommie.statements.resent", () => Resent, "{statement}");
-        meter.CreateObservableCounter("mommie.statements.received", () => Received, "{statement}");
-        meter.CreateObservableCounter("mommie.statements.refused", Refusals, "{statement}");
-        meter.CreateObservableCounter("mommie.messages.sent", () => Traffic.MessagesSent, "{message}");
-        meter.CreateObservableCounter("mommie.messages.received", () => Traffic.MessagesReceived, "{message}");
-        meter.CreateObservableCounter("mommie.bytes.sent", () => Traffic.BytesSent, "By");
-        meter.CreateObservableCounter("mommie.bytes.received", () => Traffic.BytesReceived, "By");
-        meter.CreateObservableCounter("mommie.tokens.made", () => Tokens(t => t.Made), "{token}");
-        meter.CreateObservableCounter("mommie.tokens.checked", () => Tokens(t => t.Checked), "{token}");
-        meter.CreateObservableCounter("mommie.verifiers.given_up", () => GivenUp, "{verifier}");
-        meter.CreateObservableCounter("mommie.connections.refused", () => ConnectionsRefused, "{connection}");
-        meter.CreateObservableCounter("mommie.calls", () => Calls, "{call}");
-        meter.CreateObservableCounter("mommie.outputs", () => Outputs, "{output}");
-        meter.CreateObservableCounter("mommie.log.flushes", () => Flushes, "{flush}");
-        meter.CreateObservableGauge("mommie.log.size", () => LogBytes, "By");
-        meter.CreateObservableCounter("mommie.firings", firings, "{firing}");
-        meter.CreateObservableGauge("mommie.queue.owed", owed, "{statement}");
-        meter.CreateObservableGauge("mommie.queue.held", held, "{statement}");
+        meter = new(
+            new MeterOptions(MeterName) { Tags = [new("mommie.principal", me.Name), new("mommie.epoch", epoch)] }
+        );
+        meter.CreateObservableCounter(
+            "mommie.statements.sent",
+            () => Sent,
+            "{statement}",
+            "Statements sent, counted for each verifier"
+        );
+        meter.CreateObservableCounter(
+            "mommie.statements.resent",
+            () => Resent,
+            "{statement}",
+            "Statements retransmitted"
+        );
+        meter.CreateObservableCounter(
+            "mommie.statements.received",
+            () => Received,
+            "{statement}",
+            "Statements received"
+        );
+        meter.CreateObservableCounter(
+            "mommie.statements.refused",
+            Refusals,
+            "{statement}",
+            "Statements refused, by reason"
+        );
+        meter.CreateObservableCounter("mommie.messages.sent", () => Traffic.MessagesSent, "{message}", "Messages sent");
+        meter.CreateObservableCounter(
+            "mommie.messages.received",
+            () => Traffic.MessagesReceived,
+            "{message}",
+            "Messages received"
+        );
+        meter.CreateObservableCounter("mommie.bytes.sent", () => Traffic.BytesSent, "By", "Bytes sent");
+        meter.CreateObservableCounter("mommie.bytes.received", () => Traffic.BytesReceived, "By", "Bytes received");
+        meter.CreateObservableCounter(
+            "mommie.tokens.made",
+            () => Tokens(t => t.Made),
+            "{token}",
+            "Signatures and MACs created"
+        );
+        meter.CreateObservableCounter(
+            "mommie.tokens.checked",
+            () => Tokens(t => t.Checked),
+            "{token}",
+            "Signatures and MACs verified"
+        );
+        meter.CreateObservableCounter(
+            "mommie.verifiers.given_up",
+            () => GivenUp,
+            "{verifier}",
+            "Times that the node stopped queueing for a peer"
+        );
+        meter.CreateObservableCounter(
+            "mommie.connections.refused",
+            () => ConnectionsRefused,
+            "{connection}",
+            "Connections that failed to authenticate"
+        );
+        meter.CreateObservableCounter("mommie.calls", () => Calls, "{call}", "Calls by the application");
+        meter.CreateObservableCounter("mommie.outputs", () => Outputs, "{output}", "Outputs to the application");
+        meter.CreateObservableCounter("mommie.log.flushes", () => Flushes, "{flush}", "Flushes of the write-ahead log");
+        meter.CreateObservableCounter(
+            "mommie.log.flush.time",
+            () => FlushSeconds,
+            "s",
+            "Time spent in finished flushes"
+        );
+        meter.CreateObservableGauge("mommie.log.size", () => LogBytes, "By", "Size of the write-ahead log");
+        meter.CreateObservableCounter("mommie.firings", firings, "{firing}", "Transitions fired");
+        meter.CreateObservableGauge("mommie.queue.owed", owed, "{statement}", "Statements that await acknowledgement");
+        meter.CreateObservableGauge("mommie.queue.held", held, "{statement}", "Statements that the node holds");
     }
 
     /// <summary>Messages and bytes.</summary>
@@ -74,6 +134,9 @@ internal sealed class HostCounters : IDisposable
 
     /// <summary>How often the log was flushed to disk.</summary>
     public long Flushes { get; set; }
+
+    /// <summary>How long those flushes took.</summary>
+    public double FlushSeconds { get; set; }
 
     /// <summary>How many bytes the log takes.</summary>
     public long LogBytes { get; set; }

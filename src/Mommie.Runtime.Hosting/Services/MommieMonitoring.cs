@@ -21,17 +21,18 @@ public static class MommieMonitoring
 
     internal const string CheckPrefix = "mommie-";
 
-    /// <summary>Adds the checks <c>mommie-live</c> and <c>mommie-ready</c>.</summary>
+    /// <summary>Adds the checks <c>mommie-live</c> and <c>mommie-ready</c>. A further call adds its nodes to the same checks.</summary>
     /// <param name="checks">The application's health checks.</param>
     /// <param name="directory">Checks only the nodes started from this key directory; null for all.</param>
     /// <returns>The health checks.</returns>
     public static IHealthChecksBuilder AddMommieNodes(this IHealthChecksBuilder checks, string? directory = null)
     {
-        var live = new NodeHealthCheck(NodeHealth.Liveness, HealthStatus.Healthy, directory);
-        var ready = new NodeHealthCheck(NodeHealth.Readiness, HealthStatus.Unhealthy, directory);
-        return checks
-            .AddCheck(CheckPrefix + LiveTag, live, tags: [LiveTag])
-            .AddCheck(CheckPrefix + ReadyTag, ready, tags: [ReadyTag]);
+        checks.Services.Configure<HealthCheckServiceOptions>(options =>
+        {
+            Add(options, LiveTag, new(NodeHealth.Liveness, HealthStatus.Healthy, [directory]));
+            Add(options, ReadyTag, new(NodeHealth.Readiness, HealthStatus.Unhealthy, [directory]));
+        });
+        return checks;
     }
 
     /// <summary>
@@ -56,5 +57,21 @@ public static class MommieMonitoring
             ServiceDescriptor.Singleton<IHostedService>(provider => new MonitoringServer(provider, address, configure))
         );
         return services;
+    }
+
+    // Two checks with one name keep the host from starting.
+    private static void Add(HealthCheckServiceOptions options, string tag, NodeHealthCheck check)
+    {
+        if (
+            options.Registrations.FirstOrDefault(r => r.Name == CheckPrefix + tag)?.Factory.Target
+            is NodeHealthCheck earlier
+        )
+        {
+            earlier.Include(check);
+        }
+        else
+        {
+            options.Registrations.Add(new(CheckPrefix + tag, check.Instance, failureStatus: null, [tag]));
+        }
     }
 }

@@ -42,10 +42,13 @@ public static class MommieServices
         Func<IServiceProvider, NodeSetup> setup
     )
     {
-        services.AddKeyedSingleton(self, (provider, _) => new NodeHost(Complete(setup(provider), provider)));
-        services.AddSingleton(provider => provider.GetRequiredKeyedService<NodeHost>(self));
+        // Two programs in one host may have principals of the same name.
+        var key = new object();
+        services.AddKeyedSingleton(key, (provider, _) => new NodeHost(Complete(setup(provider), provider)));
+        services.AddKeyedSingleton(self, (provider, _) => provider.GetRequiredKeyedService<NodeHost>(key));
+        services.AddSingleton(provider => provider.GetRequiredKeyedService<NodeHost>(key));
         return services.AddSingleton<IHostedService>(provider => new NodeService(
-            provider.GetRequiredKeyedService<NodeHost>(self),
+            provider.GetRequiredKeyedService<NodeHost>(key),
             provider.GetRequiredService<IHostApplicationLifetime>()
         ));
     }

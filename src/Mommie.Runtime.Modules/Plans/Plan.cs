@@ -70,6 +70,11 @@ public sealed record Plan
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Backup { get; init; }
 
+    /// <summary>The format of Mommie.Replication in which the service starts. Null: format 1, or another application.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal int? ServiceFormat { get; init; }
+
     /// <summary>Overrides of the host's limits by name, in bytes, microseconds or items. Null: none.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -148,7 +148,7 @@ public sealed class DurabilityTests : IDisposable
         Assert.Equal([2L, 4L], answers);
     }
 
-    private sealed class SlowLog : IStatementLog
+    internal sealed class SlowLog : IStatementLog
     {
         public TaskCompletionSource Disk { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 

@@ -104,6 +104,19 @@ public sealed class MonitoringTests : IDisposable
         await ExpectAsync("r1", "live", HealthStatus.Unhealthy, "r1 has stopped: the application threw");
     }
 
+    [Fact]
+    public async Task A_node_whose_disk_stalls_warns_and_is_not_ready_until_it_flushes()
+    {
+        await using var cluster = ClusterWithKeys(replicas: 1);
+        var disk = new Durability.DurabilityTests.SlowLog();
+        await cluster.StartAsync(cluster.SetupFrom(keys, cluster.Replicas[0]) with { Log = disk });
+        await ExpectAsync("r1", "ready", HealthStatus.Unhealthy, "the disk of r1 has stalled");
+        await ExpectAsync("r1", "live", HealthStatus.Healthy, "");
+        Assert.Contains(cluster.Log.Messages, message => message.Text.Contains("for its disk to flush"));
+        disk.Disk.SetResult();
+        await ExpectAsync("r1", "ready", HealthStatus.Healthy, "");
+    }
+
     private Cluster ClusterWithKeys(int replicas, int clients = 1)
     {
         var cluster = new Cluster(replicas, clients)

@@ -72,6 +72,14 @@ let entries: CatalogueEntry list =
             "<MommieUnwrittenBodies>error</MommieUnwrittenBodies>"
             "assertions.md, Writing a body"
         entry
+            "MOM5107"
+            "state machine is not deterministic"
+            "Code that `Apply` reaches reads a clock, a random number or the machine, does I/O, or enumerates a hash \
+             collection. Replicas would diverge. Put the value into the command, or sort the collection. This stays a \
+             warning under warnings-as-errors; promote it with MommieNondeterminism or .editorconfig."
+            "<MommieNondeterminism>error</MommieNondeterminism>"
+            "replication.md, The state machine"
+        entry
             "MOM5201"
             "tla2tools.jar not found"
             "The tool tries --tla2tools, MOMMIE_TLA2TOOLS and ~/.mommie/tla2tools.jar. Get TLC 2.19 (release 1.7.4) \

@@ -44,8 +44,8 @@ let entries: CatalogueEntry list =
         entry
             "MOM6006"
             "node failed to start or stopped"
-            "An ASSERT failed, the application threw, or the process exited without --kill. The other nodes continue, \
-             but the run fails."
+            "An initial value is undefined, an ASSERT failed, the application threw, or the process exited without \
+             --kill. The other nodes continue, but the run fails."
             "EXTERN Result execute(Request m); and an application that throws"
             "commands.md, run"
         entry
@@ -124,14 +124,14 @@ let entries: CatalogueEntry list =
             "MOM6040"
             "backup is not final"
             "The service that was backed up went on accepting writes, and the restored one lacks them. To move a \
-             running service, use `mommie backup --final`."
+             running service, use `mommie backup --final`. A backup `--from` one replica lacks what only others logged."
             "mommie keys RaftService.mommie --deployment raft.deploy --restore monday.backup -o keys"
             "commands.md, keys"
         entry
             "MOM6041"
             "node down, not ready or degraded"
-            "`mommie status` reports an error for a node that is not running, does not respond or lacks a majority, \
-             and a warning for a missing peer, a nearly full quota or a revision that needs a restart."
+            "`mommie status` reports an error for a node that is not running, does not respond, has a stalled disk or \
+             lacks a majority, and a warning for a missing peer, a nearly full quota or a revision that needs a restart."
             "mommie status keys"
             "monitoring.md, Status"
         entry

@@ -1,6 +1,8 @@
 using System.CommandLine;
 using Mommie.Cli.Options;
 using Mommie.Cli.Rendering;
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Protocols;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Tooling.Input;
 
@@ -63,12 +65,16 @@ internal static class KeysCommand
         if (KeyDirectories.Problem(directory) is { } problem)
             throw Refused(directory, problem);
         Files.ExpectWritableDirectory(
-            Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory)))
+            Directory.Exists(directory)
+                ? directory
+                : Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory)))
         );
         var prepared = request.Prepare(session);
         if (prepared.Plan is { } plan)
         {
-            plan = restore?.Apply(plan) ?? plan;
+            plan =
+                restore?.Apply(plan)
+                ?? (ServiceProtocol.Runs(plan) ? plan with { ServiceFormat = CodecContext.LatestFormat } : plan);
             if (KeyDirectories.Create(plan with { Limits = request.LimitsOver(null) }, directory) is { } refusal)
                 throw Refused(directory, refusal);
             foreach (var principal in plan.Principals)

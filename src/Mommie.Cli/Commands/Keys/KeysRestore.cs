@@ -2,6 +2,7 @@ using System.CommandLine;
 using Mommie.Api;
 using Mommie.Cli.Rendering;
 using Mommie.Replication.Backups;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Protocols;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
@@ -53,7 +54,11 @@ internal sealed record KeysRestore(string File, string Hash, BackupHeader Header
         try
         {
             _ = ServiceProtocol.Of(plan);
-            return plan with { Backup = Hash };
+            return plan with
+            {
+                Backup = Hash,
+                ServiceFormat = Header.Format == CodecContext.LegacyFormat ? null : Header.Format,
+            };
         }
         catch (SettingException e)
         {

@@ -27,7 +27,12 @@ internal static class KeysUpdate
         var prepared = Prepare(session, request, latest);
         if (prepared.Plan is { } plan)
         {
-            var proposed = plan with { Backup = latest.Backup, Limits = request.LimitsOver(latest.Limits) };
+            var proposed = plan with
+            {
+                Backup = latest.Backup,
+                ServiceFormat = latest.ServiceFormat,
+                Limits = request.LimitsOver(latest.Limits),
+            };
             if (PlanRevisions.Conflicts(latest, proposed) is { Count: > 0 } conflicts)
                 throw Refused(request.Deployment, PlanChanges.Reasons(conflicts, latest, proposed));
             Write(session, renderer, [.. files.Select(f => new Update(f, WithAddressesOf(f.Plan, proposed)))]);

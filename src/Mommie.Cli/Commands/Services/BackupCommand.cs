@@ -1,16 +1,26 @@
 using System.CommandLine;
+using Mommie.Api;
+using Mommie.Cli.Rendering;
+using Mommie.Replication.Backups;
 using Mommie.Replication.Clients;
+using Mommie.Runtime.Modules.Logs;
+using Mommie.Runtime.Nodes;
 using Mommie.Tooling.Input;
 
 namespace Mommie.Cli.Commands;
 
-/// <summary><c>mommie backup --keys DIR -o FILE</c>: the state of a running service at one position.</summary>
+/// <summary><c>mommie backup</c>: the state of a running service at one position, or what one stopped replica holds.</summary>
 internal static class BackupCommand
 {
     /// <summary>The command.</summary>
     internal static Command Build(Session session)
     {
-        var arguments = new OperatorArguments();
+        var arguments = new OperatorArguments(isRequired: false);
+        var from = new Option<string>("--from")
+        {
+            Description = "Instead of --keys: read one stopped replica's directory, when no quorum is left",
+            HelpName = "DIR",
+        };
         var output = new Option<string>("--output", "-o")
         {
             Description = "The backup file; replaced only by a complete backup",
@@ -21,19 +31,34 @@ internal static class BackupCommand
         {
             Description = "Also close the service for good, so that the backup misses no write",
         };
-        var command = new Command("backup", "Back up a running service built on Mommie.Replication")
+        var command = new Command("backup", "Back up a service built on Mommie.Replication")
         {
             arguments.Keys,
+            from,
             output,
             final,
         };
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(from) is null == result.GetResult(arguments.Keys) is null)
+                result.AddError("give either --keys, for a running service, or --from, for a stopped replica");
+            else if (result.GetResult(from) is not null && result.GetResult(final) is { Implicit: false })
+                result.AddError("--final closes a running service, so it cannot be combined with --from");
+        });
         command.SetAction(parse =>
-            arguments.Run(
-                session,
-                parse,
-                _ => ExpectWritableFile(parse.GetRequiredValue(output)),
-                (client, cancel) => WriteAsync(client, parse.GetRequiredValue(output), parse.GetValue(final), cancel)
-            )
+            parse.GetValue(from) is { } directory
+                ? session.Run(
+                    parse,
+                    renderer =>
+                        Rescue(renderer, directory, parse.GetRequiredValue(output), session.Terminal.Interrupted)
+                )
+                : arguments.Run(
+                    session,
+                    parse,
+                    _ => ExpectWritableFile(parse.GetRequiredValue(output)),
+                    (client, cancel) =>
+                        WriteAsync(client, parse.GetRequiredValue(output), parse.GetValue(final), cancel)
+                )
         );
         return command;
     }
@@ -45,6 +70,58 @@ internal static class BackupCommand
             throw new InputException("MOM8004", path, "a backup is written to a regular file", "Name a file.");
     }
 
+    private static ExitCode Rescue(IRenderer renderer, string directory, string path, CancellationToken cancel)
+    {
+        ExpectWritableFile(path);
+        try
+        {
+            var report = ReplicaRescuer
+                .WriteAsync(directory, WholeFile.TargetOf(path), cancel)
+                .GetAwaiter()
+                .GetResult();
+            renderer.Line(Wrote(path, report.Header, report.Hash));
+            renderer.Line(
+                $"the restored service will execute the {Batches(report.Batches)} that {report.Replica} logged after its last snapshot"
+            );
+            renderer.Diagnostics([.. Warnings(report, directory)], ExitCode.Ok);
+            return ExitCode.Ok;
+        }
+        catch (Exception e)
+            when (e
+                    is SettingException
+                        or LogException
+                        or InvalidDataException
+                        or IOException
+                        or UnauthorizedAccessException
+            )
+        {
+            throw new InputException("MOM8002", directory, $"no backup can be made of it: {e.Message}", null);
+        }
+    }
+
+    private static IEnumerable<Diagnostic> Warnings(RescueReport report, string directory)
+    {
+        Diagnostic Warning(string message, string? fix) =>
+            Diagnostic.Create("MOM6040", Severity.Warning, SourceSpan.WholeFile(directory), message, fix);
+
+        yield return Warning(
+            $"writes that other replicas acknowledged after position {report.Header.Position} are missing",
+            "If more directories survive, back up each, and restore the highest position. Never start the old replicas again."
+        );
+        if (report.Unconfirmed > 0)
+            yield return Warning(
+                $"the backup includes {Batches(report.Unconfirmed)} that {report.Replica} had not seen committed: their callers may have had no answer",
+                null
+            );
+        if (report.Divergence is { } reason)
+            yield return Warning(reason, "Prefer another replica's directory.");
+    }
+
+    private static string Batches(int count) => count == 1 ? "1 batch" : $"{Words.Number(count)} batches";
+
+    private static string Wrote(string path, BackupHeader header, string hash) =>
+        $"wrote {path}: {Words.Count(header.Length, "byte")} at position {header.Position}, hash {hash}";
+
     private static async Task<string> WriteAsync(
         OperatorClient client,
         string path,
@@ -55,7 +132,7 @@ internal static class BackupCommand
         try
         {
             var (header, hash) = await client.BackupAsync(WholeFile.TargetOf(path), isFinal, cancel);
-            return $"wrote {path}: {Words.Count(header.Length, "byte")} at position {header.Position}, hash {hash}"
+            return Wrote(path, header, hash)
                 + (header.IsFinal ? "\nthe service is closed; next: mommie keys --restore" : "");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

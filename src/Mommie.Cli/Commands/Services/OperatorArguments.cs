@@ -12,7 +12,8 @@ using Mommie.Tooling.Input;
 namespace Mommie.Cli.Commands;
 
 /// <summary>What <c>backup</c> and <c>upgrade</c> share: the operator's keys, and the reporting of a failed call.</summary>
-internal sealed class OperatorArguments
+/// <param name="isRequired">Whether the command always needs the keys.</param>
+internal sealed class OperatorArguments(bool isRequired = true)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
@@ -22,7 +23,7 @@ internal sealed class OperatorArguments
         {
             Description = "The service's key directory, or that of its last client, which is the operator's",
             HelpName = "DIR",
-            Required = true,
+            Required = isRequired,
         };
 
     /// <summary>Validates the request, connects as the operator, runs <paramref name="work"/>, and prints the line that it returns.</summary>
@@ -35,7 +36,7 @@ internal sealed class OperatorArguments
         session.Run(
             parse,
             renderer =>
-                RunAsync(renderer, parse.GetRequiredValue(Keys), validate, work, session.Terminal.Interrupted)
+                RunAsync(renderer, parse.GetValue(Keys)!, validate, work, session.Terminal.Interrupted)
                     .GetAwaiter()
                     .GetResult()
         );

@@ -1,74 +1,112 @@
 using System.CommandLine;
+using Mommie.Replication.Clients;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Replicas;
 using Mommie.Tooling.Input;
 
 namespace Mommie.Cli.Commands;
 
-/// <summary><c>mommie upgrade --keys DIR --to VERSION</c>: switches all replicas of a service at one position.</summary>
+/// <summary><c>mommie upgrade</c>: switches all replicas of a service to a new version or format at one position.</summary>
 internal static class UpgradeCommand
 {
     /// <summary>The command.</summary>
     internal static Command Build(Session session)
     {
         var arguments = new OperatorArguments();
-        var version = new Option<int>("--to")
+        var version = new Option<int?>("--to") { Description = "The next version", HelpName = "VERSION" };
+        var format = new Option<int?>("--service-format")
         {
-            Description = "The next version",
-            HelpName = "VERSION",
-            Required = true,
+            Description = "Instead of --to: re-encode the state in this format of Mommie.Replication",
+            HelpName = "N",
         };
         var force = new Option<bool>("--force")
         {
-            Description = "Do not check in DIR that every replica implements VERSION; one that does not stops",
+            Description = "Do not check in DIR that every replica can follow; one that cannot drops out",
         };
-        var command = new Command("upgrade", "Switch a running service to the next version of its state machine")
+        var command = new Command("upgrade", "Switch a running service to its next version or format")
         {
             arguments.Keys,
             version,
+            format,
             force,
         };
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(version) is null == result.GetResult(format) is null)
+                result.AddError("give either --to or --service-format");
+        });
         command.SetAction(parse =>
-            arguments.Run(
+        {
+            var step = parse.GetValue(version) is { } next ? ToVersion(next) : ToFormat(parse.GetValue(format) ?? 0);
+            return arguments.Run(
                 session,
                 parse,
-                keys =>
-                {
-                    if (!parse.GetValue(force))
-                        ExpectInstalled(keys, parse.GetValue(version));
-                },
+                keys => Validate(keys, step, parse.GetValue(force)),
                 async (client, cancel) =>
                 {
-                    await client.UpgradeAsync(parse.GetValue(version), cancel);
-                    return $"the service runs version {parse.GetValue(version)}";
+                    await step.Take(client, cancel);
+                    return $"the service runs {step.Kind} {step.Target}";
                 }
-            )
-        );
+            );
+        });
         return command;
     }
 
-    private static void ExpectInstalled(ServiceDirectory keys, int version)
-    {
-        var installed = keys.Replicas.ToLookup(name =>
-            InstalledVersion.Read(Path.Combine(keys.Root, name)) switch
-            {
-                null => (bool?)null,
-                var latest => latest >= version,
-            }
+    private static Step ToVersion(int version) =>
+        new(
+            "version",
+            version,
+            files => files.LatestVersion,
+            $"an application whose LatestVersion is at least {version}",
+            (client, cancel) => client.UpgradeAsync(version, cancel)
         );
+
+    private static Step ToFormat(int format) =>
+        new(
+            "format",
+            format,
+            files => files.LatestFormat,
+            "this version of Mommie.Replication",
+            (client, cancel) => client.RaiseFormatAsync(format, cancel)
+        );
+
+    private static void Validate(ServiceDirectory keys, Step step, bool isForced)
+    {
+        var (kind, target) = (step.Kind, step.Target);
+        if (kind == "format" && target != CodecContext.LatestFormat)
+            throw new InputException(
+                "MOM8001",
+                "",
+                $"a service cannot move to format {target}",
+                $"The latest format is {CodecContext.LatestFormat}."
+            );
+        var installed = keys
+            .Replicas.Where(_ => !isForced)
+            .ToLookup(name =>
+                step.Installed(new(Path.Combine(keys.Root, name))) is { } latest ? latest >= target : (bool?)null
+            );
         if (installed[false].ToList() is { Count: > 0 } older)
             throw new InputException(
                 "MOM8001",
                 keys.Root,
-                $"version {version} is not installed on {Words.List(older)}, which the upgrade would stop",
-                $"Restart each replica with an application whose LatestVersion is at least {version}."
+                $"{kind} {target} is not installed on {Words.List(older)}, which the upgrade would stop",
+                $"Restart each replica with {step.Requirement}."
             );
         if (installed[null].ToList() is { Count: > 0 } unknown)
             throw new InputException(
                 "MOM8001",
                 keys.Root,
-                $"this directory does not show which version is installed on {Words.List(unknown)}",
-                $"Check that the file latest-version in each replica's own directory says at least {version}, then pass --force."
+                $"this directory does not show which {kind} is installed on {Words.List(unknown)}",
+                $"Check that the file latest-{kind} in each replica's own directory says at least {target}, then pass --force."
             );
     }
+
+    private sealed record Step(
+        string Kind,
+        int Target,
+        Func<ReplicaFiles, long?> Installed,
+        string Requirement,
+        Func<OperatorClient, CancellationToken, Task> Take
+    );
 }

@@ -38,6 +38,7 @@ internal static class StatusDocument
 
     private static void WriteFigures(Utf8JsonWriter json, NodeFigures? figures)
     {
+        json.WriteString("leader", figures?.Leader);
         Numbers(json, "progress", figures?.Progress);
         Number(json, "held", figures?.HeldStatements);
         Number(json, "waitingCalls", figures?.WaitingCalls);

@@ -46,6 +46,7 @@ internal static class StatusText
         [
             ("NODE", node => Words.Printable(node.Name)),
             ("STATE", node => NameOf(node.Condition)),
+            ("LEADER", Figure(f => f.Leader is { } leader ? Words.Printable(leader) : null)),
             ("REVISION>", node => Number(node.Report?.Revision)),
             (
                 "PEERS>",

@@ -59,7 +59,7 @@ internal sealed class DurableContent : IDurablePart, IDisposable
     public required Action Replayed { private get; init; }
 
     /// <inheritdoc/>
-    public SectionKind Section => SectionKind.Chunks;
+    public SectionKind? Section => SectionKind.Chunks;
 
     /// <inheritdoc/>
     public long BytesSinceSnapshot => (writer.Written - writtenAtSave) / PackBytesPerLogByte;

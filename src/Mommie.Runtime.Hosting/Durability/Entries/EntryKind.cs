@@ -59,4 +59,7 @@ internal enum EntryKind : byte
 
     /// <summary>The timeouts and the quota of the entries that follow.</summary>
     Revision = 23,
+
+    /// <summary>An entry of the node's extension.</summary>
+    Extension = 24,
 }

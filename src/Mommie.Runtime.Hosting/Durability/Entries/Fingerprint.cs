@@ -47,6 +47,13 @@ internal sealed class Fingerprint
         added.Write(text);
     }
 
+    /// <summary>The application returned something that the node may not publish.</summary>
+    public void Add(long digest)
+    {
+        Add('A', (int)digest);
+        Add('A', (int)(digest >> 32));
+    }
+
     /// <summary>What was added since it was last asked for; null where there was nothing.</summary>
     public ulong? Take()
     {

@@ -25,17 +25,17 @@ internal enum SectionKind : byte
 /// <summary>State of the host with a section of its own in snapshots, and perhaps WAL entries. Called on the event loop.</summary>
 internal interface IDurablePart
 {
-    /// <summary>Its section.</summary>
-    SectionKind Section { get; }
+    /// <summary>Its section; null if it only has entries.</summary>
+    SectionKind? Section { get; }
 
     /// <summary>Bytes written outside the WAL since the last <see cref="Save"/>; they bring the next snapshot forward.</summary>
     long BytesSinceSnapshot => 0;
 
     /// <summary>Writes its section, after those of the core and the host. The snapshot may still fail.</summary>
-    void Save(SnapshotWriter writer);
+    void Save(SnapshotWriter writer) { }
 
     /// <summary>Reads its section to the end, before the core is loaded. Not called if the snapshot has none.</summary>
-    void Load(SnapshotReader reader);
+    void Load(SnapshotReader reader) { }
 
     /// <summary>Replays an entry written by <see cref="DurableCore.Log"/>.</summary>
     /// <returns>False if the kind is not its own.</returns>

@@ -36,9 +36,9 @@ internal sealed class NodeSnapshot(
         writer.Section(SectionKind.Rollback, w => guard.Save(w, unflushedGroups));
         writer.Section(SectionKind.Calls, SaveCalls);
         writer.Section(SectionKind.Delivery, SaveDelivery);
-        foreach (var part in parts)
+        foreach (var part in parts.Where(p => p.Section is not null))
         {
-            writer.Section(part.Section, part.Save);
+            writer.Section(part.Section!.Value, part.Save);
         }
 
         lastHostBytes = writer.Written.Length - coreState.Length;
@@ -51,9 +51,9 @@ internal sealed class NodeSnapshot(
     public TimeSpan Load(EntryReader entry)
     {
         var sections = ReadSections(entry);
-        foreach (var part in parts.Where(p => sections.ContainsKey(p.Section)))
+        foreach (var part in parts.Where(p => p.Section is { } kind && sections.ContainsKey(kind)))
         {
-            Read(part.Section, part.Load);
+            Read(part.Section!.Value, part.Load);
         }
 
         var time = TimeSpan.Zero;

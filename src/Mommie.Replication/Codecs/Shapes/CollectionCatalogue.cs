@@ -1,0 +1,258 @@
+using System.Collections.Concurrent;
+using System.Collections.Frozen;
+using System.Collections.Immutable;
+using System.Collections.ObjectModel;
+using System.Text.Json;
+
+namespace Mommie.Replication.Codecs.Shapes;
+
+/// <summary>How each generic collection of the framework is taken apart and put together. Public methods are found by reflection.</summary>
+internal static class CollectionCatalogue
+{
+    public static Shape<List<T>> List<T>() => Sequence<List<T>, T>((list, items) => list.AddRange(items));
+
+    public static Shape<LinkedList<T>> LinkedList<T>() => Sequence<LinkedList<T>, T>(AddAll);
+
+    public static Shape<ObservableCollection<T>> ObservableCollection<T>() =>
+        Sequence<ObservableCollection<T>, T>(AddAll);
+
+    public static Shape<Collection<T>> Collection<T>() => Sequence<Collection<T>, T>(AddAll);
+
+    public static Shape<Queue<T>> Queue<T>() => Sequence<Queue<T>, T>((queue, items) => items.ForEach(queue.Enqueue));
+
+    public static Shape<ConcurrentQueue<T>> ConcurrentQueue<T>() =>
+        Sequence<ConcurrentQueue<T>, T>((queue, items) => items.ForEach(queue.Enqueue));
+
+    public static Shape<Stack<T>> Stack<T>() =>
+        Sequence<Stack<T>, T>((stack, items) => Reversed(items).ForEach(stack.Push));
+
+    public static Shape<ConcurrentStack<T>> ConcurrentStack<T>() =>
+        Sequence<ConcurrentStack<T>, T>((stack, items) => Reversed(items).ForEach(stack.Push));
+
+    public static Shape<HashSet<T>> HashSet<T>() =>
+        Set<HashSet<T>, T>(Equality<HashSet<T>, T>(set => set.Comparer), isUnordered: true);
+
+    public static Shape<SortedSet<T>> SortedSet<T>() =>
+        Set<SortedSet<T>, T>(Order<SortedSet<T>, T>(set => set.Comparer), MayDependOnCulture<T>());
+
+    public static Shape<Dictionary<TKey, TValue>> Dictionary<TKey, TValue>()
+        where TKey : notnull =>
+        Map<Dictionary<TKey, TValue>, TKey, TValue>(
+            Equality<Dictionary<TKey, TValue>, TKey>(map => map.Comparer),
+            isUnordered: true
+        );
+
+    public static Shape<ConcurrentDictionary<TKey, TValue>> ConcurrentDictionary<TKey, TValue>()
+        where TKey : notnull =>
+        Map<ConcurrentDictionary<TKey, TValue>, TKey, TValue>(
+            Equality<ConcurrentDictionary<TKey, TValue>, TKey>(map => map.Comparer),
+            isUnordered: true
+        );
+
+    public static Shape<OrderedDictionary<TKey, TValue>> OrderedDictionary<TKey, TValue>()
+        where TKey : notnull =>
+        Map<OrderedDictionary<TKey, TValue>, TKey, TValue>(
+            Equality<OrderedDictionary<TKey, TValue>, TKey>(map => map.Comparer),
+            isUnordered: false
+        );
+
+    public static Shape<SortedDictionary<TKey, TValue>> SortedDictionary<TKey, TValue>()
+        where TKey : notnull =>
+        Map<SortedDictionary<TKey, TValue>, TKey, TValue>(
+            Order<SortedDictionary<TKey, TValue>, TKey>(map => map.Comparer),
+            MayDependOnCulture<TKey>()
+        );
+
+    public static Shape<SortedList<TKey, TValue>> SortedList<TKey, TValue>()
+        where TKey : notnull =>
+        Map<SortedList<TKey, TValue>, TKey, TValue>(
+            Order<SortedList<TKey, TValue>, TKey>(map => map.Comparer),
+            MayDependOnCulture<TKey>()
+        );
+
+    public static Shape<PriorityQueue<T, TPriority>> PriorityQueue<T, TPriority>() =>
+        new CollectionShape<PriorityQueue<T, TPriority>, (T, TPriority)>(new(isUnordered: false))
+        {
+            Comparers = [Order<PriorityQueue<T, TPriority>, TPriority>(queue => queue.Comparer)],
+            Items = (queue, writer) => CanonicalHeap(queue, isLive: writer.Usage == Usage.State),
+            Fill = (queue, items) => items.ForEach(item => queue.Enqueue(item.Item1, item.Item2)),
+        };
+
+    public static Shape<ImmutableArray<T>> ImmutableArray<T>() =>
+        new CollectionShape<ImmutableArray<T>, T>(new(isUnordered: false))
+        {
+            Items = (array, _) => array.IsDefault ? null : array.AsEnumerable(),
+            Build = (items, _) => [.. items],
+        };
+
+    public static Shape<ImmutableList<T>> ImmutableList<T>() => Immutable<ImmutableList<T>, T>(items => [.. items]);
+
+    public static Shape<ImmutableQueue<T>> ImmutableQueue<T>() => Immutable<ImmutableQueue<T>, T>(items => [.. items]);
+
+    public static Shape<ImmutableStack<T>> ImmutableStack<T>() =>
+        Immutable<ImmutableStack<T>, T>(items => [.. Reversed(items)]);
+
+    public static Shape<Memory<T>> Memory<T>() =>
+        new CollectionShape<Memory<T>, T>(new(isUnordered: false))
+        {
+            Items = (memory, _) => memory.ToArray(),
+            Build = (items, _) => items.ToArray(),
+        };
+
+    public static Shape<ReadOnlyMemory<T>> ReadOnlyMemory<T>() =>
+        new CollectionShape<ReadOnlyMemory<T>, T>(new(isUnordered: false))
+        {
+            Items = (memory, _) => memory.ToArray(),
+            Build = (items, _) => items.ToArray(),
+        };
+
+    public static Shape<ImmutableHashSet<T>> ImmutableHashSet<T>() =>
+        new CollectionShape<ImmutableHashSet<T>, T>(new(isUnordered: true))
+        {
+            Comparers = [Equality<ImmutableHashSet<T>, T>(set => set.KeyComparer)],
+            Build = (items, by) => items.ToImmutableHashSet((IEqualityComparer<T>?)by[0]),
+        };
+
+    public static Shape<ImmutableSortedSet<T>> ImmutableSortedSet<T>() =>
+        new CollectionShape<ImmutableSortedSet<T>, T>(new(MayDependOnCulture<T>()))
+        {
+            Comparers = [Order<ImmutableSortedSet<T>, T>(set => set.KeyComparer)],
+            Build = (items, by) => items.ToImmutableSortedSet((IComparer<T>?)by[0]),
+        };
+
+    public static Shape<FrozenSet<T>> FrozenSet<T>() =>
+        new CollectionShape<FrozenSet<T>, T>(new(isUnordered: true))
+        {
+            Comparers = [Equality<FrozenSet<T>, T>(set => set.Comparer)],
+            Build = (items, by) => items.ToFrozenSet((IEqualityComparer<T>?)by[0]),
+        };
+
+    public static Shape<ImmutableDictionary<TKey, TValue>> ImmutableDictionary<TKey, TValue>()
+        where TKey : notnull =>
+        new CollectionShape<ImmutableDictionary<TKey, TValue>, KeyValuePair<TKey, TValue>>(
+            new EntryList<TKey, TValue>(isUnordered: true)
+        )
+        {
+            Comparers =
+            [
+                Equality<ImmutableDictionary<TKey, TValue>, TKey>(map => map.KeyComparer),
+                Equality<ImmutableDictionary<TKey, TValue>, TValue>(map => map.ValueComparer, "$valueComparer"),
+            ],
+            Build = (items, by) =>
+                items.ToImmutableDictionary((IEqualityComparer<TKey>?)by[0], (IEqualityComparer<TValue>?)by[1]),
+        };
+
+    public static Shape<ImmutableSortedDictionary<TKey, TValue>> ImmutableSortedDictionary<TKey, TValue>()
+        where TKey : notnull =>
+        new CollectionShape<ImmutableSortedDictionary<TKey, TValue>, KeyValuePair<TKey, TValue>>(
+            new EntryList<TKey, TValue>(MayDependOnCulture<TKey>())
+        )
+        {
+            Comparers =
+            [
+                Order<ImmutableSortedDictionary<TKey, TValue>, TKey>(map => map.KeyComparer),
+                Equality<ImmutableSortedDictionary<TKey, TValue>, TValue>(map => map.ValueComparer, "$valueComparer"),
+            ],
+            Build = (items, by) =>
+                items.ToImmutableSortedDictionary((IComparer<TKey>?)by[0], (IEqualityComparer<TValue>?)by[1]),
+        };
+
+    public static Shape<FrozenDictionary<TKey, TValue>> FrozenDictionary<TKey, TValue>()
+        where TKey : notnull =>
+        new CollectionShape<FrozenDictionary<TKey, TValue>, KeyValuePair<TKey, TValue>>(
+            new EntryList<TKey, TValue>(isUnordered: true)
+        )
+        {
+            Comparers = [Equality<FrozenDictionary<TKey, TValue>, TKey>(map => map.Comparer)],
+            Build = (items, by) => items.ToFrozenDictionary((IEqualityComparer<TKey>?)by[0]),
+        };
+
+    public static Shape<ReadOnlyCollection<T>> ReadOnlyCollection<T>() =>
+        new WrapperShape<ReadOnlyCollection<T>, IList<T>>(
+            "Items",
+            list => new(list),
+            ShapeFactory.OfInstance(typeof(List<T>))
+        );
+
+    public static Shape<ReadOnlySet<T>> ReadOnlySet<T>() =>
+        new WrapperShape<ReadOnlySet<T>, ISet<T>>("Set", set => new(set), ShapeFactory.OfInstance(typeof(HashSet<T>)));
+
+    public static Shape<ReadOnlyDictionary<TKey, TValue>> ReadOnlyDictionary<TKey, TValue>()
+        where TKey : notnull =>
+        new WrapperShape<ReadOnlyDictionary<TKey, TValue>, IDictionary<TKey, TValue>>(
+            "Dictionary",
+            map => new(map),
+            ShapeFactory.OfInstance(typeof(Dictionary<TKey, TValue>))
+        );
+
+    private static CollectionShape<TCollection, T> Sequence<TCollection, T>(Action<TCollection, List<T>> fill) =>
+        new(new(isUnordered: false)) { Fill = fill };
+
+    private static CollectionShape<TCollection, T> Immutable<TCollection, T>(Func<List<T>, TCollection> build) =>
+        new(new(isUnordered: false)) { Build = (items, _) => build(items) };
+
+    private static CollectionShape<TSet, T> Set<TSet, T>(ComparerSlot<TSet> comparer, bool isUnordered)
+        where TSet : ICollection<T> =>
+        new(new(isUnordered)) { Comparers = [comparer], Fill = (set, items) => AddAll(set, items) };
+
+    private static CollectionShape<TMap, KeyValuePair<TKey, TValue>> Map<TMap, TKey, TValue>(
+        ComparerSlot<TMap> comparer,
+        bool isUnordered
+    )
+        where TMap : ICollection<KeyValuePair<TKey, TValue>>
+        where TKey : notnull =>
+        new(new EntryList<TKey, TValue>(isUnordered))
+        {
+            Comparers = [comparer],
+            Fill = (map, items) => AddAll(map, items),
+        };
+
+    private static ComparerSlot<TCollection> Equality<TCollection, T>(
+        Func<TCollection, object> get,
+        string name = "$comparer"
+    ) => new(name, typeof(IEqualityComparer<T>), EqualityComparer<T>.Default, get);
+
+    private static ComparerSlot<TCollection> Order<TCollection, T>(Func<TCollection, object> get) =>
+        new("$comparer", typeof(IComparer<T>), Comparer<T>.Default, get);
+
+    private static bool MayDependOnCulture<T>() => !(typeof(T).IsValueType && Scalars.Contains(typeof(T)));
+
+    private static void AddAll<T>(ICollection<T> collection, List<T> items)
+    {
+        items.ForEach(collection.Add);
+        if (collection.Count != items.Count)
+        {
+            throw new JsonException("a set has two equal items");
+        }
+    }
+
+    private static List<T> Reversed<T>(List<T> items)
+    {
+        items.Reverse();
+        return items;
+    }
+
+    // The heap's layout decides the order of equal priorities, so it is kept if there are any. Otherwise the heap is sorted,
+    // the live one too, so that it breaks later ties as its copy will. Enqueueing a heap in its own order moves nothing.
+    private static (T, TPriority)[] CanonicalHeap<T, TPriority>(PriorityQueue<T, TPriority> queue, bool isLive)
+    {
+        var heap = queue.UnorderedItems.ToArray();
+        var sorted = heap.OrderBy(item => item.Priority, queue.Comparer).ToArray();
+        if (
+            sorted
+                .Zip(sorted.Skip(1))
+                .Any(pair => queue.Comparer.Compare(pair.First.Priority, pair.Second.Priority) == 0)
+        )
+        {
+            return heap;
+        }
+
+        if (isLive)
+        {
+            queue.Clear();
+            Array.ForEach(sorted, item => queue.Enqueue(item.Element, item.Priority));
+        }
+
+        return sorted;
+    }
+}

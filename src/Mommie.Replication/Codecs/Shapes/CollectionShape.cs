@@ -1,0 +1,196 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Text;
+using System.Text.Json;
+
+namespace Mommie.Replication.Codecs.Shapes;
+
+/// <summary>One of a collection's comparers.</summary>
+/// <param name="Name">Its property in JSON.</param>
+/// <param name="Type">Its declared type.</param>
+/// <param name="Default">The comparer that is not written.</param>
+/// <param name="Get">Reads it from a collection.</param>
+internal sealed record ComparerSlot<TCollection>(string Name, Type Type, object Default, Func<TCollection, object> Get)
+{
+    public byte[] Utf8Name { get; } = Encoding.UTF8.GetBytes(Name);
+
+    public Shape Shape { get; } = ShapeFactory.OfVariable(Type);
+}
+
+/// <summary>A collection of the framework: its items, inside an object with its comparers unless those are the default ones.</summary>
+/// <param name="items">Writes and reads the items.</param>
+internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items) : Shape<TCollection>, IBaseClassShape
+{
+    private ConstructorInfo? constructor;
+
+    public ComparerSlot<TCollection>[] Comparers { get; init; } = [];
+
+    /// <summary>The items to write; null for the default of a struct.</summary>
+    public Func<TCollection, ValueWriter, IEnumerable<TItem>?> Items { get; init; } = (c, _) => (IEnumerable<TItem>)c!;
+
+    /// <summary>Fills a mutable collection, whose constructor takes the comparers.</summary>
+    public Action<TCollection, List<TItem>>? Fill { get; init; }
+
+    /// <summary>Makes an immutable collection of items and comparers.</summary>
+    public Func<List<TItem>, object?[], TCollection>? Build { get; init; }
+
+    public override IEnumerable<Shape> Parts => items.Parts.Concat(Comparers.Select(comparer => comparer.Shape));
+
+    public override bool HasIdentity => Fill is not null;
+
+    public override void Write(ValueWriter writer, TCollection value)
+    {
+        if (Items(value, writer) is not { } all)
+        {
+            writer.Json.WriteNullValue();
+            return;
+        }
+
+        writer.Enter();
+        var isWrapped = WriteComparers(writer, value);
+        if (!(writer.IsChecking && items.IsTotal))
+        {
+            items.Write(writer, all);
+        }
+
+        if (isWrapped)
+        {
+            writer.Json.WriteEndObject();
+        }
+
+        writer.Leave();
+    }
+
+    public override TCollection Read(ref Utf8JsonReader json, ValueReader reader)
+    {
+        if (Fill is null)
+        {
+            return json.TokenType == JsonTokenType.Null ? default! : Read(ref json, reader, null);
+        }
+
+        var instance = RuntimeHelpers.GetUninitializedObject(typeof(TCollection));
+        reader.Register(reader.Start, instance);
+        return Read(ref json, reader, instance);
+    }
+
+    public void ReadInto(ref Utf8JsonReader json, ValueReader reader, object instance) =>
+        Read(ref json, reader, instance);
+
+    private bool WriteComparers(ValueWriter writer, TCollection value)
+    {
+        var isWrapped = false;
+        foreach (var slot in Comparers)
+        {
+            if (slot.Get(value) is var comparer && !comparer.Equals(slot.Default))
+            {
+                if (!isWrapped)
+                {
+                    writer.Json.WriteStartObject();
+                }
+
+                isWrapped = true;
+                writer.Json.WritePropertyName(slot.Utf8Name);
+                slot.Shape.WriteObject(writer, comparer);
+            }
+        }
+
+        if (isWrapped)
+        {
+            writer.Json.WritePropertyName("$items"u8);
+        }
+
+        return isWrapped;
+    }
+
+    private TCollection Read(ref Utf8JsonReader json, ValueReader reader, object? instance)
+    {
+        reader.Enter();
+        var comparers = Comparers.Length == 0 ? [] : new object?[Comparers.Length];
+        var isWrapped = json.TokenType == JsonTokenType.StartObject && ReadComparers(ref json, reader, comparers);
+        if (instance is not null)
+        {
+            constructor ??= typeof(TCollection).GetConstructor([.. Comparers.Select(slot => slot.Type)])!;
+            constructor.Invoke(instance, comparers);
+        }
+
+        var all = items.Read(ref json, reader);
+        if (isWrapped)
+        {
+            ValueReader.ReadEndOfObject(ref json);
+        }
+
+        reader.Leave();
+        if (instance is null)
+        {
+            return Build!(all, comparers);
+        }
+
+        var collection = (TCollection)instance;
+        if (Comparers.Length == 0)
+        {
+            Fill!(collection, all);
+        }
+        else
+        {
+            reader.WhenComplete((Fill: Fill!, collection, all), s => s.Fill(s.collection, s.all));
+        }
+
+        return collection;
+    }
+
+    private bool ReadComparers(ref Utf8JsonReader json, ValueReader reader, object?[] comparers)
+    {
+        var isWrapped = false;
+        for (var i = 0; i < Comparers.Length; i++)
+        {
+            if (ValueReader.TryEnterProperty(ref json, Comparers[i].Utf8Name))
+            {
+                (comparers[i], isWrapped) = (Comparers[i].Shape.ReadObject(ref json, reader), true);
+            }
+        }
+
+        return isWrapped
+            && (
+                ValueReader.TryEnterProperty(ref json, "$items"u8)
+                    ? true
+                    : throw new JsonException($"expected $items at offset {json.BytesConsumed}")
+            );
+    }
+}
+
+/// <summary>A collection that presents another one, which the state may also hold.</summary>
+internal sealed class WrapperShape<TWrapper, TInner>(string property, Func<TInner, TWrapper> wrap, Shape contents)
+    : Shape<TWrapper>
+{
+    private readonly PropertyInfo inner = typeof(TWrapper).GetProperty(
+        property,
+        BindingFlags.Instance | BindingFlags.NonPublic
+    )!;
+
+    // Not the inner variable's shape, through which every list interface would be recursive.
+    public override IEnumerable<Shape> Parts => [contents];
+
+    public override void Write(ValueWriter writer, TWrapper value)
+    {
+        writer.Enter();
+        writer.Json.WriteStartObject();
+        writer.Json.WritePropertyName("$inner"u8);
+        Of<TInner>().Write(writer, (TInner)inner.GetValue(value)!);
+        writer.Json.WriteEndObject();
+        writer.Leave();
+    }
+
+    public override TWrapper Read(ref Utf8JsonReader json, ValueReader reader)
+    {
+        if (json.TokenType != JsonTokenType.StartObject || !ValueReader.TryEnterProperty(ref json, "$inner"u8))
+        {
+            return wrap((TInner)contents.ReadObject(ref json, reader)!);
+        }
+
+        reader.Enter();
+        var value = wrap(Of<TInner>().Read(ref json, reader));
+        ValueReader.ReadEndOfObject(ref json);
+        reader.Leave();
+        return value;
+    }
+}

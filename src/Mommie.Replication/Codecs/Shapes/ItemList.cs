@@ -1,0 +1,177 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Mommie.Replication.Codecs.Shapes;
+
+/// <summary>The items of a collection, as a JSON array.</summary>
+/// <param name="isUnordered">Whether their order depends on history, hash codes or the culture, so that they are sorted.</param>
+internal class ItemList<T>(bool isUnordered)
+{
+    private bool? isTotal;
+
+    public virtual IEnumerable<Shape> Parts => [Shape.Of<T>()];
+
+    public bool IsTotal => isTotal ??= Parts.All(part => part.IsTotal);
+
+    public void Write(ValueWriter writer, IEnumerable<T> items)
+    {
+        if (!isUnordered || writer.IsChecking)
+        {
+            WriteInOrder(writer, items);
+        }
+        else if (writer.IsSortKey && Parts.Any(part => part.MayHaveCycle))
+        {
+            // Sorting these items might need the key that is being written.
+            writer.Json.WriteNumberValue(items.Count());
+        }
+        else
+        {
+            var sorted = items.ToArray();
+            Sort(writer, sorted);
+            WriteInOrder(writer, sorted);
+        }
+    }
+
+    public virtual List<T> Read(ref Utf8JsonReader json, ValueReader reader)
+    {
+        ValueReader.Expect(in json, JsonTokenType.StartArray);
+        var items = new List<T>();
+        while (json.Read() && json.TokenType != JsonTokenType.EndArray)
+        {
+            items.Add(ReadItem(ref json, reader));
+        }
+
+        return items;
+    }
+
+    protected virtual void WriteInOrder(ValueWriter writer, IEnumerable<T> items)
+    {
+        writer.Json.WriteStartArray();
+        foreach (var item in items)
+        {
+            WriteItem(writer, item);
+        }
+
+        writer.Json.WriteEndArray();
+    }
+
+    protected virtual void WriteItem(ValueWriter writer, T item) => Shape.Of<T>().Write(writer, item);
+
+    protected virtual T ReadItem(ref Utf8JsonReader json, ValueReader reader) => Shape.Of<T>().Read(ref json, reader);
+
+    protected virtual void Sort(ValueWriter writer, T[] items)
+    {
+        if (items is string[] strings)
+        {
+            Array.Sort(strings, StringComparer.Ordinal);
+        }
+        else
+        {
+            writer.Sort(items, WriteItem, item => typeof(T).IsValueType ? null : item);
+        }
+    }
+}
+
+/// <summary>The entries of a dictionary: a JSON object if the keys can be its property names, or else an array of pairs.</summary>
+internal sealed class EntryList<TKey, TValue>(bool isUnordered) : ItemList<KeyValuePair<TKey, TValue>>(isUnordered)
+    where TKey : notnull
+{
+    private static readonly JsonSerializerOptions Options = LegacyJson.Portable.Options;
+
+    private static readonly JsonConverter<TKey>? Names =
+        Type.GetTypeCode(typeof(TKey)) is (>= TypeCode.SByte and <= TypeCode.UInt64) or TypeCode.String
+            && !typeof(TKey).IsEnum
+        || typeof(TKey) == typeof(Guid)
+            ? (JsonConverter<TKey>)Options.GetConverter(typeof(TKey))
+            : null;
+
+    public override IEnumerable<Shape> Parts => [Shape.Of<TKey>(), Shape.Of<TValue>()];
+
+    public override List<KeyValuePair<TKey, TValue>> Read(ref Utf8JsonReader json, ValueReader reader)
+    {
+        if (Names is null || json.TokenType != JsonTokenType.StartObject)
+        {
+            return base.Read(ref json, reader);
+        }
+
+        var entries = new List<KeyValuePair<TKey, TValue>>();
+        while (json.Read() && json.TokenType != JsonTokenType.EndObject)
+        {
+            var key = Names.ReadAsPropertyName(ref json, typeof(TKey), Options);
+            json.Read();
+            entries.Add(new(key, Shape.Of<TValue>().Read(ref json, reader)));
+        }
+
+        return entries;
+    }
+
+    protected override void WriteInOrder(ValueWriter writer, IEnumerable<KeyValuePair<TKey, TValue>> items)
+    {
+        var values = Shape.Of<TValue>();
+        if (writer.IsChecking && Names is not null)
+        {
+            foreach (var (_, value) in items)
+            {
+                values.Write(writer, value);
+            }
+        }
+        else if (
+            Names is not null
+            && (typeof(TKey) != typeof(string) || items.All(entry => IsName(entry.Key as string)))
+        )
+        {
+            writer.Json.WriteStartObject();
+            foreach (var (key, value) in items)
+            {
+                Names.WriteAsPropertyName(writer.Json, key, Options);
+                values.Write(writer, value);
+            }
+
+            writer.Json.WriteEndObject();
+        }
+        else
+        {
+            base.WriteInOrder(writer, items);
+        }
+    }
+
+    protected override void WriteItem(ValueWriter writer, KeyValuePair<TKey, TValue> item)
+    {
+        writer.Json.WriteStartArray();
+        Shape.Of<TKey>().Write(writer, item.Key);
+        Shape.Of<TValue>().Write(writer, item.Value);
+        writer.Json.WriteEndArray();
+    }
+
+    protected override KeyValuePair<TKey, TValue> ReadItem(ref Utf8JsonReader json, ValueReader reader)
+    {
+        ValueReader.Expect(in json, JsonTokenType.StartArray);
+        json.Read();
+        var key = Shape.Of<TKey>().Read(ref json, reader);
+        json.Read();
+        var value = Shape.Of<TValue>().Read(ref json, reader);
+        json.Read();
+        ValueReader.Expect(in json, JsonTokenType.EndArray);
+        return new(key, value);
+    }
+
+    protected override void Sort(ValueWriter writer, KeyValuePair<TKey, TValue>[] items)
+    {
+        if (typeof(TKey) == typeof(string))
+        {
+            Array.Sort(Array.ConvertAll(items, entry => entry.Key as string), items, StringComparer.Ordinal);
+        }
+        else if (Names is not null)
+        {
+            writer.Sort(items, (keys, entry) => Shape.Of<TKey>().Write(keys, entry.Key), _ => null);
+        }
+        else
+        {
+            // Keys that are compared by reference may have equal encodings.
+            writer.Sort(items, WriteItem, entry => typeof(TKey).IsValueType ? null : entry.Key);
+        }
+    }
+
+    // The codec's own properties begin with $.
+    private static bool IsName(string? key) => key is not null && !key.StartsWith('$') && Scalars.IsUnicode(key);
+}

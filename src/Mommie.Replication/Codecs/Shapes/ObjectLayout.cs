@@ -1,0 +1,137 @@
+using System.Reflection;
+using System.Text.Json.Serialization;
+
+namespace Mommie.Replication.Codecs.Shapes;
+
+/// <summary>What is stored of a class or struct, and how the rest is initialised.</summary>
+internal sealed class ObjectLayout<T>
+{
+    private const BindingFlags Any = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
+
+    private readonly ConstructorInfo? constructor;
+    private readonly (int Member, object? Default)[] parameters;
+
+    public ObjectLayout()
+    {
+        var fields = StoredMember.Of(typeof(T)).ToList();
+        var computed = StoredMember.ComputedOf(typeof(T)).ToList();
+        var root = ShapeFactory.FrameworkBase(typeof(T));
+        BaseCollection = root == typeof(T) ? null : CollectionShapes.Find(root);
+        constructor = BaseCollection is null ? ChooseConstructor([.. fields, .. computed]) : null;
+        var bound = constructor?.GetParameters() ?? [];
+
+        // An ignored field may be stored in another form, by a property that converts it.
+        HasIgnored = fields.Exists(member => member.IsIgnored);
+        var settable = computed
+            .Where(m => !m.IsIgnored)
+            .Where(m => m.Property!.CanWrite || bound.Any(p => StoredMember.AreAlike(p.Name ?? "", m.SourceName)))
+            .ToList();
+        var stored = fields.Where(member => !member.IsIgnored).Concat(HasIgnored ? settable : []).ToList();
+        var taken = new HashSet<string>();
+        Members = [.. stored.Select(member => MemberAccess<T>.Of(member, UniqueName(member, taken)))];
+        Ignored = [.. fields.Concat(computed).Where(member => member.IsIgnored).Select(member => member.Name)];
+        Settable = [.. settable.Select(member => member.Name)];
+        parameters =
+        [
+            .. bound.Select(p => (stored.FindIndex(m => Binds(p, m)), p.HasDefaultValue ? p.DefaultValue : null)),
+        ];
+        Validates = constructor is { IsPublic: true } && bound.Length > 0 && parameters.All(p => p.Member >= 0);
+
+        var isImmutable = BaseCollection is null && stored.TrueForAll(member => member.Field?.IsInitOnly != false);
+        var hasValueEquality = typeof(T).IsValueType || ObjectComparer.OverridesEquals(typeof(T));
+        HasIdentity =
+            !typeof(T).IsValueType
+            && (typeof(T) == typeof(object) || !isImmutable || (!hasValueEquality && fields.Count > 0));
+        Singletons = isImmutable && !hasValueEquality ? [.. StaticConstants.InstancesOf(typeof(T))] : [];
+    }
+
+    public MemberAccess<T>[] Members { get; }
+
+    /// <summary>The shape of the framework collection from which the class derives, if it does.</summary>
+    public Shape? BaseCollection { get; }
+
+    public HashSet<string> Ignored { get; }
+
+    /// <summary>The properties that format 1 stored instead of their fields.</summary>
+    public HashSet<string> Settable { get; }
+
+    public bool HasIgnored { get; }
+
+    /// <summary>Whether a public constructor takes the members, and so may check a command.</summary>
+    public bool Validates { get; }
+
+    /// <inheritdoc cref="Shape.HasIdentity"/>
+    public bool HasIdentity { get; }
+
+    /// <summary>The static instances of an immutable class that is compared by reference, as an enum's members are.</summary>
+    public FieldInfo[] Singletons { get; }
+
+    /// <summary>Runs the constructor on an object that has been read, so that it initialises the fields that were not.</summary>
+    /// <param name="instance">The object, or the boxed struct.</param>
+    /// <param name="isMissing">By member, whether the input lacked it; null if it lacked none.</param>
+    /// <param name="properties">By member, the values that were read for properties.</param>
+    /// <param name="mustAccept">Whether the constructor's exceptions reject the input.</param>
+    public void Initialise(object instance, bool[]? isMissing, object?[]? properties, bool mustAccept)
+    {
+        var values = new object?[Members.Length];
+        for (var i = 0; i < values.Length; i++)
+        {
+            values[i] = Members[i].Member.Field is { } field ? field.GetValue(instance) : properties?[i];
+        }
+
+        try
+        {
+            var arguments = Array.ConvertAll(
+                parameters,
+                p => p.Member >= 0 && IsRead(p.Member) ? values[p.Member] : p.Default
+            );
+            constructor?.Invoke(instance, BindingFlags.DoNotWrapExceptions, null, arguments, null);
+        }
+        catch (Exception e) when (!mustAccept && LegacyJson.IsRefusal(e))
+        {
+            // A stored object may have moved beyond what its constructor allows.
+        }
+
+        for (var i = values.Length - 1; i >= 0; i--)
+        {
+            if (Members[i].Member is { Field: { } field } && IsRead(i))
+            {
+                field.SetValue(instance, values[i]);
+            }
+            else if (Members[i].Member.Property is { CanWrite: true } property && IsRead(i))
+            {
+                property.SetValue(instance, values[i]);
+            }
+        }
+
+        bool IsRead(int member) => isMissing?[member] != true || Members[member].Member.IsOptional;
+    }
+
+    private static bool Binds(ParameterInfo parameter, StoredMember member) =>
+        StoredMember.AreAlike(parameter.Name ?? "", member.SourceName)
+        && parameter.ParameterType.IsAssignableFrom(member.Type);
+
+    // A leading $ is doubled, since the codec's own properties have one.
+    private static string UniqueName(StoredMember member, HashSet<string> taken)
+    {
+        var name = member.Name.StartsWith('$') ? "$" + member.Name : member.Name;
+        while (!taken.Add(name))
+        {
+            name = "base." + name;
+        }
+
+        return name;
+    }
+
+    private static ConstructorInfo? ChooseConstructor(List<StoredMember> members) =>
+        typeof(T)
+            .GetConstructors(Any)
+            .Where(c => c.GetParameters().All(p => !p.ParameterType.IsByRefLike && !p.ParameterType.IsPointer))
+            .Where(c => c.GetParameters() is not [var only] || only.ParameterType != typeof(T))
+            .OrderByDescending(c => c.IsDefined(typeof(JsonConstructorAttribute)))
+            .ThenByDescending(c => c.GetParameters().Length == 0)
+            .ThenBy(c => c.GetParameters().Count(p => !members.Exists(member => Binds(p, member))))
+            .ThenByDescending(c => c.GetParameters().Length)
+            .ThenBy(c => c.MetadataToken)
+            .FirstOrDefault();
+}

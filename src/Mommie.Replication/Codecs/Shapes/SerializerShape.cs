@@ -1,0 +1,69 @@
+using System.Text.Json;
+
+namespace Mommie.Replication.Codecs.Shapes;
+
+/// <summary>
+/// A type with a <c>[JsonConverter]</c>, or a framework class whose fields are not ours to store. System.Text.Json encodes it,
+/// and each value is compared with its copy.
+/// </summary>
+/// <param name="serializer">Has the converter.</param>
+/// <param name="fallback">Encodes the values that the serializer would change; null to refuse them.</param>
+internal sealed class SerializerShape<T>(LegacyJson serializer, Lazy<Shape>? fallback) : Shape<T>
+{
+    private static readonly bool HasValueEquality = ObjectComparer.OverridesEquals(typeof(T));
+
+    public override IEnumerable<Shape> Parts => fallback is null ? [] : [fallback.Value];
+
+    public override bool NeedsVisit => fallback is null;
+
+    public override bool HasIdentity => fallback?.Value.HasIdentity ?? !HasValueEquality;
+
+    public override void Write(ValueWriter writer, T value)
+    {
+        // A leading $ could be taken for a reference or a discriminator.
+        if (serializer.EncodeIfExact(value) is { } bytes && !bytes.AsSpan().StartsWith("{\"$"u8))
+        {
+            writer.Json.WriteRawValue(bytes, skipInputValidation: true);
+            return;
+        }
+
+        var shape =
+            fallback?.Value
+            ?? throw writer.Refuse(
+                $"holds {(value is Delegate ? "a delegate" : $"a {TypeNames.Short(typeof(T))}")}",
+                "store plain data instead, or mark it [JsonIgnore] if it is a cache"
+            );
+        writer.Json.WriteStartObject();
+        writer.Json.WritePropertyName("$fields"u8);
+        ((Shape<T>)shape).Write(writer, value);
+        writer.Json.WriteEndObject();
+    }
+
+    public override T Read(ref Utf8JsonReader json, ValueReader reader)
+    {
+        if (
+            fallback is null
+            || json.TokenType != JsonTokenType.StartObject
+            || !ValueReader.TryEnterProperty(ref json, "$fields"u8)
+        )
+        {
+            return JsonSerializer.Deserialize<T>(ref json, serializer.Options)!;
+        }
+
+        var value = ((Shape<T>)fallback.Value).Read(ref json, reader);
+        ValueReader.ReadEndOfObject(ref json);
+        return value;
+    }
+}
+
+/// <summary>A type whose contents reflection cannot see, such as an inline array.</summary>
+internal sealed class OpaqueShape<T> : Shape<T>
+{
+    public override bool NeedsVisit => true;
+
+    public override void Write(ValueWriter writer, T value) =>
+        throw writer.Refuse($"holds a {TypeNames.Short(typeof(T))} with pointers or inline elements", "use an array");
+
+    public override T Read(ref Utf8JsonReader json, ValueReader reader) =>
+        throw new JsonException($"a {TypeNames.Short(typeof(T))} cannot be decoded");
+}

@@ -1,0 +1,7 @@
+namespace Mommie.Replication.Codecs;
+
+/// <summary>
+/// A value would not come back as it is, or stored bytes do not fit their type. The message names the member and the fix, and
+/// is the same at every replica.
+/// </summary>
+internal sealed class UnsupportedValueException(string message) : NotSupportedException(message);

@@ -1,0 +1,131 @@
+using System.Diagnostics;
+using System.Text;
+using Microsoft.Extensions.Logging;
+using Microsoft.Win32.SafeHandles;
+using Mommie.Runtime.Hosting.Observing;
+
+namespace Mommie.Replication.Replicas;
+
+/// <summary>Times each batch, and tells the operator which one is slow, hangs, or ends the process.</summary>
+internal sealed class ExecutionWatch : IDisposable
+{
+    private static readonly TimeSpan SlowTime = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan HangTime = TimeSpan.FromSeconds(5);
+
+    // A stack overflow leaves no chance to log. It recurs soon after a restart, so positions are recorded only that long.
+    private static readonly TimeSpan RecordingTime = TimeSpan.FromMinutes(1);
+
+    private readonly ReplicaFiles files;
+    private readonly string node;
+    private readonly ILogger logger;
+    private readonly LogLimiter limiter = new();
+    private readonly SafeFileHandle record;
+    private readonly Timer timer;
+    private TimeSpan? recordsUntil;
+    private bool isRecording;
+    private bool hasFailed;
+    private long position;
+    private long began;
+    private long reportedHang;
+
+    public ExecutionWatch(ReplicaFiles files, string node, ILogger logger)
+    {
+        (this.files, this.node, this.logger) = (files, node, logger);
+        if (files.Executing is { } fatal)
+        {
+            ReplicationLog.DiedExecuting(logger, node, fatal);
+        }
+
+        // The file is absent after an orderly stop.
+        isRecording = File.Exists(files.ExecutingPath);
+        record = File.OpenHandle(files.ExecutingPath, FileMode.OpenOrCreate, FileAccess.Write, FileShare.Read);
+        timer = new(_ => ReportHang(), null, HangTime, HangTime / 5);
+    }
+
+    /// <summary>The time that all finished batches took.</summary>
+    public TimeSpan Total { get; private set; }
+
+    /// <summary>How long the current batch has taken; any thread may ask.</summary>
+    public TimeSpan Age =>
+        Volatile.Read(ref began) is not 0 and var start ? Stopwatch.GetElapsedTime(start) : TimeSpan.Zero;
+
+    public void Begin(long batch)
+    {
+        position = batch;
+        Record(batch);
+        Volatile.Write(ref began, Stopwatch.GetTimestamp());
+    }
+
+    public void End()
+    {
+        var time = Age;
+        Volatile.Write(ref began, 0);
+        Record(0);
+        Total += time;
+        if (time >= SlowTime && limiter.Allows(TimeSpan.FromMilliseconds(Environment.TickCount64)))
+        {
+            ReplicationLog.Slow(logger, node, position, (long)time.TotalMilliseconds);
+        }
+    }
+
+    /// <summary>The current batch stops the replica.</summary>
+    public void Fail()
+    {
+        hasFailed = isRecording = true;
+        Volatile.Write(ref began, 0);
+        Record(position);
+        ReplicationLog.DiedExecuting(logger, node, position);
+    }
+
+    public void Beat(TimeSpan now)
+    {
+        if (recordsUntil is null)
+        {
+            recordsUntil = now + RecordingTime;
+            Record(0);
+        }
+
+        isRecording &= now < recordsUntil;
+    }
+
+    public void Dispose()
+    {
+        timer.Dispose();
+        record.Dispose();
+        try
+        {
+            if (!hasFailed)
+            {
+                File.Delete(files.ExecutingPath);
+            }
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException) { }
+    }
+
+    private void Record(long batch)
+    {
+        try
+        {
+            if (isRecording)
+            {
+                RandomAccess.Write(record, Encoding.ASCII.GetBytes(FormattableString.Invariant($"{batch, -19}\n")), 0);
+            }
+        }
+        catch (IOException)
+        {
+            // The record is only a hint, and the write-ahead log reports a bad disk.
+        }
+    }
+
+    private void ReportHang()
+    {
+        if (
+            Age >= HangTime
+            && Volatile.Read(ref position) is var batch
+            && Interlocked.Exchange(ref reportedHang, batch) != batch
+        )
+        {
+            ReplicationLog.Hangs(logger, node, batch, (long)Age.TotalSeconds);
+        }
+    }
+}

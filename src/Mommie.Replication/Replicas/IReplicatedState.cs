@@ -1,0 +1,13 @@
+using Mommie.Runtime.Wire;
+
+namespace Mommie.Replication.Replicas;
+
+/// <summary>The EXTERN functions of both service programs.</summary>
+internal interface IReplicatedState
+{
+    PagedValue Execute(string client, PagedValue op);
+
+    PagedValue Snapshot();
+
+    void Restore(PagedValue snapshot);
+}

@@ -1,0 +1,239 @@
+using System.Buffers;
+using System.Diagnostics;
+using Microsoft.Extensions.Logging;
+using Mommie.Replication.Hosting;
+using Mommie.Replication.Messages;
+using Mommie.Replication.Protocols;
+using Mommie.Runtime;
+using Mommie.Runtime.Hosting.Nodes;
+using Mommie.Runtime.Hosting.Observing;
+using Mommie.Runtime.Modules.Logs;
+using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Wire;
+
+namespace Mommie.Replication.Replicas;
+
+/// <summary>
+/// Stands between a replica's node and its state. From format 2 on, it compares what the state does with the replica's own
+/// write-ahead log and with its peers, and stops the replica if it differs.
+/// </summary>
+internal sealed class ReplicaSupervisor(ServiceDirectory keys, string name, ReplicatedState state, ILogger logger)
+    : IReplicatedState,
+        INodeExtension
+{
+    private const int MaxReportedOutcomes = 1024;
+
+    // Extra digests of the state take at most this share of the time.
+    private const int DigestCostFactor = 100;
+
+    private static readonly TimeSpan BusyDigestPeriod = TimeSpan.FromSeconds(5);
+
+    private readonly ReplicaFiles files = new(keys.DirectoryOf(name));
+    private readonly DigestQuorum digests = new(name, keys.Replicas, keys.Protocol.Witnesses(keys.Replicas.Count));
+    private readonly HashSet<Principal> peers = [.. keys.Replicas.Where(r => r != name).Select(r => new Principal(r))];
+    private readonly LogLimiter limiter = new();
+    private ExtensionHost? host;
+    private ExecutionWatch? watch;
+    private Dissent? outvoted;
+    private Principal? followed;
+    private long? reported;
+    private long digested;
+    private TimeSpan digestedAt;
+    private TimeSpan digestPause;
+
+    public string? Leader => keys.Protocol.LeaderOf(Host.Core, keys.Replicas, followed);
+
+    private ExtensionHost Host => host ?? throw new InvalidOperationException("the replica has no node");
+
+    private bool IsChecked => !state.Machine.IsLegacy;
+
+    public void Attach(ExtensionHost host)
+    {
+        var timing = new ExecutionWatch(files, name, logger);
+        (this.host, watch) = (host, timing);
+        host.Meter.CreateObservableCounter(
+            "mommie.apply.time",
+            () => timing.Total.TotalSeconds,
+            "s",
+            "Time spent executing batches"
+        );
+        host.Meter.CreateObservableGauge(
+            "mommie.apply.age",
+            () => timing.Age.TotalSeconds,
+            "s",
+            "Age of the batch that is being executed"
+        );
+        host.Meter.CreateObservableGauge(
+            "mommie.service.format",
+            () => (long)state.Machine.Format,
+            null,
+            "Format of the service"
+        );
+    }
+
+    public PagedValue Execute(string client, PagedValue op)
+    {
+        state.LoadOrigin();
+        var result = Watched(client, op);
+        if (IsChecked && AnswerBatch.OutcomeOf(result) is { } outcome)
+        {
+            Host.Witness(outcome.Answers ^ outcome.State);
+            Note(name, outcome);
+        }
+
+        return result;
+    }
+
+    public PagedValue Snapshot() => state.Snapshot();
+
+    public void Restore(PagedValue snapshot) => state.Restore(snapshot);
+
+    public long? SizeLimitOf(string type) =>
+        IsChecked && keys.Protocol.HasByzantineClients && type == ServiceProtocol.OpType
+            ? Host.Setup.Limits.CallBytes
+            : null;
+
+    public void Published(WireStatement statement) => followed = keys.Protocol.FollowedBy(statement) ?? followed;
+
+    // A replica of the first release cannot run format 2, and closes a link on which a report comes.
+    public byte[]? GreetingFor(Principal peer) => IsChecked && peers.Contains(peer) ? Report(state.Position) : null;
+
+    public void Receive(Principal peer, ReadOnlySpan<byte> report)
+    {
+        if (
+            IsChecked
+            && peers.Contains(peer)
+            && report.Length <= MaxReportedOutcomes * Outcome.Size
+            && report.Length % Outcome.Size == 0
+        )
+        {
+            for (var cursor = new ByteCursor(report.ToArray()); !cursor.IsAtEnd; )
+            {
+                Note(peer.Name, Outcome.Read(ref cursor));
+            }
+
+            WithdrawIfOutvoted();
+        }
+    }
+
+    public void Beat(TimeSpan now)
+    {
+        watch!.Beat(now);
+        if (reported is null && !IsChecked)
+        {
+            ReplicationLog.OldFormat(logger, name);
+        }
+
+        if (IsChecked)
+        {
+            DigestIfDue(now, isIdle: reported == state.Position);
+            Host.Send(peers.Contains, Report(Math.Min(state.Position, (reported ?? state.Position) + 1)));
+            WithdrawIfOutvoted();
+        }
+
+        reported = state.Position;
+    }
+
+    public void Replay(ReadOnlySpan<byte> entry)
+    {
+        var cursor = new ByteCursor(entry.ToArray());
+        var logged = Outcome.Read(ref cursor);
+        state.LoadOrigin();
+        if (logged != new Outcome(state.Position, 0, state.StateDigest()))
+        {
+            throw new LogException(
+                $"{name} recovers another state at position {logged.Position} than its write-ahead log recorded, and does not start: "
+                    + "the application has changed without a new version, or is not deterministic. Start the build that wrote the log"
+            );
+        }
+    }
+
+    public void Dispose() => watch?.Dispose();
+
+    private PagedValue Watched(string client, PagedValue op)
+    {
+        watch!.Begin(state.Position + 1);
+        try
+        {
+            var result = state.Execute(client, op);
+            watch.End();
+            return result;
+        }
+        catch
+        {
+            watch.Fail();
+            throw;
+        }
+    }
+
+    // The digests in answers cover the state only now and then. These also catch a recent write that changed no answer.
+    private void DigestIfDue(TimeSpan now, bool isIdle)
+    {
+        var pause = isIdle || digestPause > BusyDigestPeriod ? digestPause : BusyDigestPeriod;
+        if (state.Position == digested || now - digestedAt < pause)
+        {
+            return;
+        }
+
+        var start = Stopwatch.GetTimestamp();
+        var outcome = new Outcome(state.Position, 0, state.StateDigest());
+        (digested, digestedAt, digestPause) = (state.Position, now, Stopwatch.GetElapsedTime(start) * DigestCostFactor);
+        var entry = new ArrayBufferWriter<byte>(Outcome.Size);
+        outcome.WriteTo(entry);
+        Host.Log(entry.WrittenSpan);
+        Note(name, outcome);
+    }
+
+    private byte[] Report(long from)
+    {
+        var report = new ArrayBufferWriter<byte>();
+        for (var at = Math.Max(from, state.Position - MaxReportedOutcomes + 1); at <= state.Position; at++)
+        {
+            digests.OwnAt(at).WriteTo(report);
+        }
+
+        return report.WrittenSpan.ToArray();
+    }
+
+    private void Note(string replica, Outcome outcome)
+    {
+        if (digests.Add(replica, outcome) is not { } dissent)
+        {
+            return;
+        }
+
+        outvoted ??= dissent.IsOutvoted ? dissent : null;
+        if (limiter.Allows(TimeSpan.FromMilliseconds(Environment.TickCount64)))
+        {
+            ReplicationLog.Diverged(
+                logger,
+                name,
+                dissent.What,
+                dissent.Position,
+                $" ({string.Join(", ", dissent.Peers)} against {name})"
+            );
+        }
+    }
+
+    private void WithdrawIfOutvoted()
+    {
+        if (outvoted is not var (what, position, others, _))
+        {
+            return;
+        }
+
+        outvoted = null;
+        var reason =
+            $"{name} has diverged: its {what} differ from those of {string.Join(" and ", others)} at position {position}";
+        try
+        {
+            files.MarkDiverged(reason);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            reason += $", and {files.DivergedPath} cannot be written: {e.Message}";
+        }
+
+        Host.Withdraw(new InvalidDataException($"{reason}. {ReplicaSetup.FixFor(files)}"));
+    }
+}

@@ -1,0 +1,31 @@
+using Mommie.Runtime.Nodes;
+
+namespace Mommie.Runtime.Hosting.Nodes;
+
+/// <summary>What a library that knows a node's program and application adds to its host. Called on the event loop.</summary>
+internal interface INodeExtension : IDisposable
+{
+    /// <summary>The node that leads, as far as this one knows.</summary>
+    string? Leader { get; }
+
+    /// <summary>The report with which each new link begins; null for none.</summary>
+    byte[]? GreetingFor(Principal peer);
+
+    /// <summary>The most bytes that a chunked value of a TYPE may have; null if only quotas limit it.</summary>
+    long? SizeLimitOf(string type);
+
+    /// <summary>Called once, before recovery.</summary>
+    void Attach(ExtensionHost host);
+
+    /// <summary>Replays an entry of <see cref="ExtensionHost.Log"/>.</summary>
+    void Replay(ReadOnlySpan<byte> entry);
+
+    /// <summary>Called a few times a second, once the node has recovered.</summary>
+    void Beat(TimeSpan now);
+
+    /// <summary>Takes a report from an authenticated peer.</summary>
+    void Receive(Principal peer, ReadOnlySpan<byte> report);
+
+    /// <summary>Sees each statement that the node publishes.</summary>
+    void Published(WireStatement statement);
+}

@@ -1,0 +1,29 @@
+using Mommie.Replication;
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Messages;
+using Mommie.Replication.Replicas;
+using CallAnswer = Mommie.Replication.Messages.Answer;
+
+namespace KeyValueStore.Tests;
+
+/// <summary>A replica's state without a protocol: the test orders the batches.</summary>
+internal static class DirectReplica
+{
+    public const string Operator = "c5";
+
+    public static ReplicatedState Of<TCommand, TResult>(
+        Func<IStateMachine<TCommand, TResult>> create,
+        TestLog log,
+        int format = CodecContext.LatestFormat
+    ) =>
+        new(
+            new(() => new CommandExecutor<TCommand, TResult>(create(), null, null, "r1", log), format, "r1", log),
+            "r1",
+            Operator,
+            log
+        );
+
+    /// <summary>Executes a batch of a client of the first release.</summary>
+    public static IReadOnlyList<CallAnswer> Execute(ReplicatedState replica, string client, params Call[] calls) =>
+        AnswerBatch.Decode(replica.Execute(client, new CallBatch(0, default, calls).Encode())).Answers;
+}

@@ -1,0 +1,178 @@
+using System.Text.Json.Nodes;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Mommie.Replication;
+using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Nodes;
+using Xunit;
+
+namespace KeyValueStore.Tests;
+
+/// <summary>No caller stops a service, and its operator sees what is wrong.</summary>
+public sealed class RobustnessTests : IDisposable
+{
+    private static readonly HostLimits Lax = new() { CallBytes = 16 << 20 };
+
+    private readonly Scratch scratch = new();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(ReplicationProtocol.Raft)]
+    [InlineData(ReplicationProtocol.Pbft)]
+    public async Task The_operator_skips_a_command_that_stops_every_replica(ReplicationProtocol protocol)
+    {
+        TestTier.Sample(protocol, ReplicationProtocol.Raft);
+        await using var service = LocalService.Create(scratch["keys"], protocol);
+        await service.StartAsync<TestMachine>();
+        await using var client = service.Connect();
+        await client.InvokeAsync(new("put", "a", "1"), Cancel);
+        var poison = client.InvokeAsync(new("disk"), Cancel);
+        while (service.Replicas.Count(name => service.NodeOf(name).Completion.IsFaulted) < 2)
+        {
+            await Task.Delay(50, Cancel);
+        }
+
+        await service.StopAsync();
+        Assert.Contains("stopped while executing the batch at position 2", $"{service.Log}");
+        Assert.Contains("will skip the batch at position 2", await Tool.MommieAsync("skip", "--keys", scratch["keys"]));
+        await service.StartAsync<TestMachine>();
+        await Assert.ThrowsAsync<CommandRejectedException>(() => poison);
+        Assert.Equal("1", await client.InvokeAsync(new("get", "a"), Cancel));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Pbft_executes_no_oversized_call_and_goes_on(bool isPrimaryByzantine)
+    {
+        TestTier.Sample(isPrimaryByzantine, true);
+        await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Pbft);
+        await service.StartAsync<TestMachine>("r2", "r3", "r4");
+        service.Limits = isPrimaryByzantine ? Lax : new();
+        await service.StartAsync<TestMachine>("r1");
+        await using var honest = service.Connect(clients: "c1");
+        await honest.InvokeAsync(new("count"), Cancel);
+        await using var byzantine = new ReplicatedClient<TestCommand, string>(
+            new()
+            {
+                Keys = scratch["keys"],
+                Clients = ["c2"],
+                Limits = Lax,
+                Timeout = TimeSpan.FromSeconds(3),
+            }
+        );
+        await Assert.ThrowsAsync<OutcomeUnknownException>(() =>
+            byzantine.InvokeAsync(new("put", "a", new('x', 3 << 20)), Cancel)
+        );
+        Assert.Equal("none", await honest.InvokeAsync(new("get", "a"), Cancel));
+        Assert.Contains("r2 refuses a statement of", $"{service.Log}");
+        Assert.Equal(isPrimaryByzantine ? "r2" : "r1", await service.NodeOf("r3").LeaderAsync());
+    }
+
+    [Theory]
+    [InlineData(8L << 20, 500_000, 40)]
+    [InlineData(4L << 30, 2_000_000, 400)]
+    public async Task Large_calls_never_shut_out_a_checkpoint(long quota, int size, int calls)
+    {
+        TestTier.SkipUnlessLong("waits for view changes, or moves gigabytes");
+        await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Pbft);
+        service.Limits = new() { ChunkBytes = quota };
+        await service.StartAsync<TestMachine>();
+        await using var client = service.Connect();
+        await client.InvokeAsync(new("put", "state", new('s', 8_000)), Cancel);
+        for (var i = 1; i <= calls; i++)
+        {
+            Assert.Equal($"{i}", await client.InvokeAsync(new("count", Value: $"{i}".PadRight(size)), Cancel));
+        }
+    }
+
+    [Fact]
+    public async Task Status_names_the_leader_and_a_follower_that_restarts_without_it_does_not_wait()
+    {
+        await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Raft);
+        service.Limits = new() { GiveUpTime = TimeSpan.FromHours(1) };
+        await service.StartAsync<TestMachine>();
+        await using var client = service.Connect(timeoutSeconds: 40);
+        await client.InvokeAsync(new("slow"), Cancel);
+        Assert.Contains("make Apply quicker", $"{service.Log}");
+        var status = JsonNode.Parse(
+            await Tool.MommieAsync("status", scratch["keys"], "--self", "r1,r2,r3", "--format", "json")
+        )!;
+        var leader = await service.LeaderAsync();
+        Assert.Contains(status["nodes"]!.AsArray(), node => (string?)node!["leader"] == leader);
+
+        await service.StopAsync();
+        await service.StartAsync<TestMachine>([.. service.Replicas.Except([leader])]);
+        Assert.Equal("1", await client.InvokeAsync(new("count"), Cancel));
+        Assert.NotEqual(leader, await service.LeaderAsync());
+    }
+
+    [Fact]
+    public async Task One_host_runs_two_services_and_adds_its_health_checks_once()
+    {
+        var builder = Host.CreateEmptyApplicationBuilder(new());
+        string[] shards = [scratch["a"], scratch["b"]];
+        foreach (var keys in shards)
+        {
+            ServiceKeys.Create(keys, ReplicationProtocol.Raft, Scratch.FreeAddress());
+            var options = new ReplicationOptions { Keys = keys, Timeout = TimeSpan.MaxValue };
+            builder
+                .Services.AddReplica<TestMachine, TestCommand, string>(options)
+                .AddReplicatedClient<TestCommand, string>(options);
+            builder.Services.AddHealthChecks().AddMommieNodes(keys);
+        }
+
+        var host = builder.Build();
+        await using var disposal = (IAsyncDisposable)host;
+        await host.StartAsync(Cancel);
+        var clients = shards.Select(keys =>
+            host.Services.GetRequiredKeyedService<ReplicatedClient<TestCommand, string>>(keys)
+        );
+        Assert.Equal(
+            ["1", "1"],
+            await Task.WhenAll(clients.Select(client => client.InvokeAsync(new("count"), Cancel)))
+        );
+        await host.StopAsync(Cancel);
+    }
+
+    [Fact]
+    public async Task A_state_that_cannot_be_stored_is_refused_at_the_first_start()
+    {
+        ServiceKeys.Create(scratch["keys"], ReplicationProtocol.Raft, Scratch.FreeAddress());
+        var builder = Host.CreateEmptyApplicationBuilder(new());
+        builder.Services.AddReplica<Dice, int, int>(new() { Keys = scratch["keys"], Replica = "r1" });
+        using var host = builder.Build();
+        Assert.Contains(
+            "holds a Random",
+            (await Assert.ThrowsAsync<SettingException>(() => host.StartAsync(Cancel))).Message
+        );
+    }
+
+    [Fact]
+    public async Task Clients_follow_a_raised_format_and_lose_no_call()
+    {
+        await using var service = LocalService.CreateInFormat1(scratch["keys"], ReplicationProtocol.Raft);
+        await service.StartAsync<TestMachine>();
+        await using var client = service.Connect();
+        var raising = Tool.MommieAsync("upgrade", "--keys", scratch["keys"], "--service-format", "2");
+        var count = 0;
+        do
+        {
+            Assert.Equal($"{++count}", await client.InvokeAsync(new("count"), Cancel));
+        } while (!raising.IsCompleted);
+
+        Assert.Contains("the service runs format 2", await raising);
+        await service.StopAsync();
+        await service.StartAsync<TestMachine>();
+        Assert.Equal($"{count}", await client.InvokeAsync(new("get"), Cancel));
+        Assert.DoesNotContain("differ", $"{service.Log}");
+    }
+
+    public void Dispose() => scratch.Dispose();
+
+    private sealed class Dice() : StateMachine<Random, int, int>(new(1))
+    {
+        public override int Apply(int command) => State.Next();
+    }
+}
