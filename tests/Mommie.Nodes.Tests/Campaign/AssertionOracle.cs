@@ -67,13 +67,18 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
 
     private static string Pascal(string name) => char.ToUpperInvariant(name[0]) + name[1..];
 
-    // Assertions allow the result of every order of such a loop, and a mutant may be one of them.
-    private bool LoopsOverSet(string role, string transition)
+    private IEnumerable<Tree.Statement> StatementsOf(string role, string transition)
     {
         var node = model.Tree.Nodes.Single(n => n.Role == role);
-        var body = node.Transitions.FirstOrDefault(t => t.Name == transition)?.Body ?? node.Init!.Value;
-        return Walk.statements(body).Any(s => s.Node is Tree.StatementNode.ForEach { Item2.Type.IsTSeq: false });
+        return Walk.statements(node.Transitions.FirstOrDefault(t => t.Name == transition)?.Body ?? node.Init!.Value);
     }
+
+    private bool HasKnown(string role, string transition) =>
+        StatementsOf(role, transition).SelectMany(Walk.statementExprs).SelectMany(Walk.all).Any(e => e.Node.IsKnown);
+
+    // Assertions allow the result of every order of such a loop, and a mutant may be one of them.
+    private bool LoopsOverSet(string role, string transition) =>
+        StatementsOf(role, transition).Any(s => s.Node is Tree.StatementNode.ForEach { Item2.Type.IsTSeq: false });
 
     private string? Compare(NodeCore core, ObservedFiring observed, Application? application)
     {
@@ -88,8 +93,8 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
             { } error
         )
         {
-            // A node treats an undefined pattern as no match. Assertions report it, as `verify` does.
-            if (error is RunDiverged || core.Counters.Errors == 0)
+            // A node treats an undefined pattern as no match, or never evaluates it. Assertions report it, as `verify` does.
+            if (error is RunDiverged || (core.Counters.Errors == 0 && !HasKnown(role, firing.Transition)))
                 return $"assertions reject {firing.Transition}: {error.Message}";
             count("firings excused: a pattern is undefined");
             return null;

@@ -11,6 +11,9 @@ namespace Mommie.Nodes.Tests.Campaign;
 /// <summary>Compares a run of generated nodes with the reference semantics, in both directions.</summary>
 internal static class NodeOracle
 {
+    /// <summary>A delay of more seconds than this may never end.</summary>
+    private const long MaxFactor = 9_000_000_000;
+
     /// <summary>Whether the run is refused because of the program: the order of a FOREACH matters.</summary>
     internal static bool IsOrderDependent(ReplayReport report) =>
         !report.Accepted && report.Diagnostics[^1].Message.Contains("the order of FOREACH matters");
@@ -37,14 +40,15 @@ internal static class NodeOracle
 
         if (run.IsRestless && report.Enabled.Count == 0)
             return "does not come to rest";
+        var timers = Replays.timers(recorder, model.Tree, run.Trace());
         if (run is { IsRestless: false, Stopped: null } && run.LeftOut(report) is { } left)
         {
-            if (Excuse(model.Tree, left) is not { } excuse)
+            if (Excuse(model.Tree, left, timers[^1]) is not { } excuse)
                 return $"rests before {left}";
             count($"runs excused: {excuse}");
         }
 
-        return EarlyTimer(model, run, Replays.timers(recorder, model.Tree, run.Trace()), count);
+        return EarlyTimer(model, run, timers, count);
     }
 
     /// <summary>The record types that a node retires.</summary>
@@ -86,11 +90,18 @@ internal static class NodeOracle
         );
 
     // The documented reasons why a node holds less than the replay assumes. `instance` is as in `r1: Execute(n = 1)`.
-    private static string? Excuse(Tree.Program program, string instance)
+    private static string? Excuse(Tree.Program program, string instance, Timers timers)
     {
         var (node, transition) = program
             .Nodes.SelectMany(n => n.Transitions.Select(t => (n, t)))
             .Single(pair => instance.Contains($": {pair.t.Name}("));
+        var timer = (instance[..instance.IndexOf(':')], transition.Name);
+        if (
+            transition.Delay?.Value.Times is not null
+            && timers.TryGetValue(timer, out var factor)
+            && (factor == Replays.undefined || factor > MaxFactor)
+        )
+            return "a delay is undefined, or longer than the clock's range";
         var retired = Retired(node).ToList();
         if (Reads.known(Reads.atNode(node, Walk.triggerExprs(transition))).Intersect(retired).Any())
             return "a KNOWN may find a retired statement";

@@ -14,6 +14,9 @@ open Mommie.Checking
 /// By node and delayed transition: the smallest factor of its delay among its enabled instances. Absent if there is none.
 type Timers = IReadOnlyDictionary<struct (string * string), int64>
 
+/// Stands for the factor of a timer whose trigger or delay has no value.
+let undefined: int64 = System.Int64.MinValue
+
 /// Evaluates the triggers of delayed transitions. Their bodies do not run, since a timer does not depend on them.
 type private TimerProbe(started: Started) =
     let firing = Firing.Firing started
@@ -42,7 +45,7 @@ type private TimerProbe(started: Started) =
                 firing.Called(index, instance, state, t, fun _ -> firing.Matches(instance, state, t, id, note))
         with NoValue _ ->
             // A node goes on to the other matches, of which nothing is known here.
-            found.Add 0L
+            found.Add undefined
 
         found
 
@@ -58,7 +61,7 @@ type private TimerProbe(started: Started) =
         ]
         |> readOnlyDict
 
-/// Replays a trace, and gives the timers before each step that is reached. `recorder` notes what is evaluated.
+/// Replays a trace, and gives the timers before each step that is reached, and after the last. `recorder` notes what is evaluated.
 let timers (recorder: Coverage.Recorder) (program: Program) (trace: string) : IReadOnlyList<Timers> =
     match TraceFile.read "test.trace" trace with
     | Ok recording ->
@@ -71,7 +74,11 @@ let timers (recorder: Coverage.Recorder) (program: Program) (trace: string) : IR
 
             found.Add(probe.Value.Value.Timers states)
 
-        OpenRun.replay recorder.Observe program program.Models.Head recording before (fun _ _ -> None)
+        let after (started: Started) (state: State) : string option =
+            before 0 started [ state ]
+            None
+
+        OpenRun.replay recorder.Observe program program.Models.Head recording before after
         |> ignore
 
         found
