@@ -138,6 +138,7 @@ internal sealed class Runner(RunContext context, RunOptions options, Dialogue us
             )
             {
                 LongestTimeout = TimeSpan.FromMicroseconds(plan.Timeouts.Values.Max()),
+                FollowsLoad = results.Load is { Answered: > 0 },
             }
             : null;
 

@@ -73,22 +73,27 @@ public sealed class PeriodicTimerTests
     }
 
     [Theory]
-    [InlineData("a", "a", "a", "a", 0, true)]
-    [InlineData("a", "a", "a", "a", 1, false)]
-    [InlineData("a", "b", "a", "b", 0, false)]
-    [InlineData("a", "a", "b", "b", 0, false)]
-    public void Steady_replicas_agree_do_not_change_and_have_drained(
+    [InlineData("a", "a", "a", "a", 0, 0.5, true)]
+    [InlineData("a", "a", "a", "a", 1, 0.5, false)]
+    [InlineData("a", "a", "a", "a", 1, 3, true)]
+    [InlineData("a", "b", "a", "b", 0, 3, false)]
+    [InlineData("a", "a", "b", "b", 0, 3, false)]
+    public void Steady_replicas_agree_and_do_not_change_whatever_heartbeats_are_in_flight(
         string r1,
         string r2,
         string r1Later,
         string r2Later,
         int inFlight,
+        double seconds,
         bool expected
     )
     {
-        var steady = new SteadyState([], new HashSet<string>());
+        var steady = new SteadyState([], new HashSet<string>()) { FollowsLoad = true };
         Assert.False(steady.IsReached([State("r1", r1), State("r2", r2)], TimeSpan.Zero));
-        Assert.Equal(expected, steady.IsReached([State("r1", r1Later), State("r2", r2Later)], TimeSpan.FromSeconds(3)));
+        Assert.Equal(
+            expected,
+            steady.IsReached([State("r1", r1Later), State("r2", r2Later)], TimeSpan.FromSeconds(seconds))
+        );
 
         NodeState State(string name, string application) =>
             new(
