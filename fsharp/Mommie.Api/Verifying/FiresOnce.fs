@@ -205,10 +205,11 @@ let private helps
     | Some program, _ when mentions s (OneShots.find program) -> false
     | Some _, None -> true
     | Some program, Some(options, result) ->
+        // An edit may make the MODEL infinite, with states that grow at each step.
         let again =
             Checker.check
                 { options with
-                    MaxStates = Some 20_000L
+                    MaxStates = Some(System.Math.Clamp(10L * result.DistinctStates, 1_000L, 20_000L))
                     Checkpoint = None
                     Resume = None
                     Progress = None
