@@ -95,6 +95,7 @@ let private claim
                 None
             else
                 Some $"the last step fails, but otherwise than the trace says: {f.Message}"
+        | "witness", _ -> Some $"{v.Property} is no REACHABLE that the MODEL checks"
         | "assertion", None -> Some "the trace says that the last step fails, but no step is said to"
         | ("invariant" | "evaluation"), None ->
             match
@@ -230,6 +231,23 @@ let private run (started: Started) placements (recording: Recording) : Outcome =
     | Error refusal -> Outcome.Refused refusal
     | Ok states -> go 0 states
 
+/// A trace about a REACHABLE, as one about the invariant that it negates. Any other is unchanged.
+let private asCounterexample (program: Program) (recording: Recording) : Program * Recording =
+    [
+        for v in Option.toList recording.Violated do
+            for model in program.Models |> List.filter (fun m -> m.Name = recording.Model) do
+                for goal in Negation.goalsOf program model |> List.filter (fun g -> g.Name = v.Property) do
+                    let kind = if v.Kind = "witness" then "invariant" else v.Kind
+
+                    if v.Kind = "witness" || v.Kind = "evaluation" then
+                        fst (Negation.ofReachable program model goal),
+                        { recording with
+                            Violated = Some { v with Kind = kind }
+                        }
+    ]
+    |> List.tryHead
+    |> Option.defaultValue (program, recording)
+
 /// Holds a trace against its program. The errors are of the program or MODEL, or say what of the trace's first line is not theirs.
 /// Beside it, of a run of real nodes that is accepted: what could fire next without a call and without waiting.
 let replayToEnd
@@ -237,6 +255,7 @@ let replayToEnd
     (program: Program)
     (recording: Recording)
     : Result<Outcome * string list, Diagnostic list> =
+    let program, recording = asCounterexample program recording
     let model = program.Models |> List.tryFind (fun m -> m.Name = recording.Model)
 
     let reductions =

@@ -102,6 +102,7 @@ internal static class Samples
             1e-13,
             [],
             null,
+            [],
             Violation
         );
 
@@ -130,6 +131,7 @@ internal static class Samples
             0,
             [],
             null,
+            [],
             null
         );
 
@@ -158,6 +160,7 @@ internal static class Samples
             0,
             [],
             null,
+            [],
             null
         );
 

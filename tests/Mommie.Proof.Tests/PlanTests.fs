@@ -282,7 +282,7 @@ let plans =
             test "the program's hash is that of what nodes run" {
                 let hash text =
                     match Parser.parseProgram "p.mommie" text with
-                    | Some p, _ -> Identity.programHash p
+                    | Some p, _ -> Mommie.Core.Typing.Typing.programHash p
                     | None, problems -> failtestf "%A" problems
 
                 let same =

@@ -24,6 +24,7 @@ let private declarations =
         "NODE"
         "INVARIANT"
         "PROPERTY"
+        "REACHABLE"
         "MODEL"
     ]
 

@@ -109,7 +109,7 @@ type NodeGenerator =
                         Simulates = simulates
                         Hash =
                             loaded.Written
-                            |> Option.map Syntax.Identity.programHash
+                            |> Option.map Mommie.Core.Typing.Typing.programHash
                             |> Option.defaultValue ""
                     }
                     program

@@ -211,7 +211,7 @@ type DeploymentSpaces =
                         {
                             Program = program
                             ProgramSource = source
-                            ProgramHash = Identity.programHash written
+                            ProgramHash = Mommie.Core.Typing.Typing.programHash written
                             Source = { deployment with Text = formatted }
                             Original = tree
                             Options = options

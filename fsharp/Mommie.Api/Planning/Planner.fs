@@ -233,7 +233,9 @@ type Planner =
     /// The hash that tells a program from others: of its text without layout, comments, INVARIANTs, PROPERTYs and MODELs.
     /// Null where the text cannot be read.
     static member ProgramHash(source: SourceText) : string | null =
-        (Load.program source).Written |> Option.map Identity.programHash |> Option.toObj
+        (Load.program source).Written
+        |> Option.map Mommie.Core.Typing.Typing.programHash
+        |> Option.toObj
 
     /// The plan of a deployment that the caller has proved.
     static member internal OfProved
@@ -291,7 +293,7 @@ type Planner =
                                 resolved
                                     options.Simulated
                                     program
-                                    (Identity.programHash written)
+                                    (Mommie.Core.Typing.Typing.programHash written)
                                     (proof.Name, proof.Verdict)
                                     plan
                         }

@@ -12,9 +12,13 @@ open Mommie.Induction
 type InvariantCertificate =
 
     static let writtenInvariants (program: Syntax.Tree.Program) : string =
+        let conditions = Typing.Check.conditions program
+
         let undocumented (declaration: Syntax.Tree.Declaration) =
             match declaration with
             | Syntax.Tree.Invariant(name, formula, _, span) -> Some(Syntax.Tree.Invariant(name, formula, [], span))
+            | Syntax.Tree.FunctionDeclaration f when conditions.Contains f.Name.Text ->
+                Some(Syntax.Tree.FunctionDeclaration { f with Doc = [] })
             | _ -> None
 
         Syntax.Printer.printProgram
@@ -27,7 +31,7 @@ type InvariantCertificate =
     static let fingerprint (program: Syntax.Tree.Program) (proved: string seq) (lemmas: string) (rest: string) =
         let hash =
             [
-                Syntax.Identity.programHash program
+                Mommie.Core.Typing.Typing.programHash program
                 writtenInvariants program
                 String.concat " " (Seq.sort proved)
                 lemmas

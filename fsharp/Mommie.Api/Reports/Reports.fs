@@ -218,6 +218,23 @@ type CrossCheckReport =
         Searches: IReadOnlyList<CrossCheckSearch>
     }
 
+/// What is known of a REACHABLE in one MODEL.
+type ReachVerdict =
+    | Reached = 0
+    | Unreachable = 1
+    | Undecided = 2
+
+/// The search for one REACHABLE in a MODEL.
+type ReachReport =
+    {
+        Name: string
+        Verdict: ReachVerdict
+        /// The verdict at its place in the program.
+        Diagnostic: Diagnostic
+        /// A run that reaches it; null if none was found.
+        Witness: Violation | null
+    }
+
 /// What was found out about one MODEL.
 type ModelReport =
     {
@@ -260,6 +277,8 @@ type ModelReport =
         Vacuous: IReadOnlyList<string>
         /// Null unless a cross-check was requested.
         CrossCheck: CrossCheckReport | null
+        /// The REACHABLEs that it checks. Empty if it is violated.
+        Reachable: IReadOnlyList<ReachReport>
         /// The first violation; null where there is none.
         Violated: Violation | null
     }

@@ -104,7 +104,7 @@ type Traces =
                 | "" -> recording.Hash = "" || recording.Hash = TraceFile.hash program.Text
                 | hash ->
                     (Load.program program).Written
-                    |> Option.map Mommie.Core.Syntax.Identity.programHash
+                    |> Option.map Mommie.Core.Typing.Typing.programHash
                         =
                         Some hash
 

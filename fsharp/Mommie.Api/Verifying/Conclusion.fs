@@ -51,7 +51,7 @@ let report'
     : VerifyReport =
     let nothing =
         proofs |> List.forall (fun p -> p.Obligations.Count = 0)
-        && models |> List.forall (fun m -> m.Checked.Count = 0)
+        && models |> List.forall (fun m -> m.Checked.Count + m.Reachable.Count = 0)
         && induction |> Option.forall (fun i -> i.Invariants.Count = 0)
 
     let claims = induction |> Option.toList |> Seq.collect _.Claims
@@ -66,6 +66,11 @@ let report'
                 match m.Verdict with
                 | ModelVerdict.Violated -> Verdict.Refuted
                 | ModelVerdict.Undecided -> Verdict.Undecided
+                | _ -> Verdict.Ok
+            for r in Seq.collect (fun (m: ModelReport) -> m.Reachable) models do
+                match r.Verdict with
+                | ReachVerdict.Unreachable -> Verdict.Refuted
+                | ReachVerdict.Undecided -> Verdict.Undecided
                 | _ -> Verdict.Ok
             for verdict in Seq.append (proofs |> Seq.map _.Verdict) (claims |> Seq.map _.Verdict) do
                 match verdict with

@@ -317,6 +317,7 @@ let model
         CollisionProbability = r.CollisionProbability
         Vacuous = r.Unmet |> List.map unmet |> List.distinct |> strings
         CrossCheck = null
+        Reachable = [||]
         Reason =
             match r.Verdict with
             | Result.Verdict.Undecided reason -> reason

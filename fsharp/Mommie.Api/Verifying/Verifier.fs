@@ -87,11 +87,13 @@ type Verifier =
 
         let clock = Stopwatch.StartNew()
         let first = search.Invoke(request, program, model)
-        let result, crossCheck = CrossChecks.run options request program model first
+        let confirmed, crossCheck = CrossChecks.run options request program model first
+        let result, reachable = Reachables.run source request program model confirmed
 
         let report =
             { Convert.model source program clock.Elapsed.TotalSeconds result with
                 CrossCheck = crossCheck
+                Reachable = List.toArray reachable
             }
 
         report, Conclusion.withoutVerdicts result.Diagnostics, (request, result)
@@ -104,6 +106,9 @@ type Verifier =
             for p in program.Properties do
                 if not (checkedByModels.Contains p.Name || p.IsInvariant && induction.IsSome) then
                     Diagnostic.info "MOM4013" p.Span $"{p.Name} is checked by no MODEL: nothing is claimed about it"
+            for r in program.Reachables do
+                if program.Models |> List.forall (fun m -> not (List.contains r.Name m.Reaches)) then
+                    Diagnostic.info "MOM4013" r.Span $"{r.Name} is checked by no MODEL: nothing is claimed about it"
         ]
 
     static let proveInvariants

@@ -44,6 +44,7 @@ let diagnostic (model: string) (v: Trace.Violated) (run: Trace.Trace) (cause: Er
         match v.Kind with
         | "evaluation" -> "MOM4009", $"evaluation error in {v.Property},"
         | "assertion" -> "MOM4010", violated
+        | "witness" -> "MOM4025", $"{v.Property} is reached"
         | "property" -> "MOM4014", violated
         | _ -> "MOM4008", violated
 
@@ -57,5 +58,11 @@ let diagnostic (model: string) (v: Trace.Violated) (run: Trace.Trace) (cause: Er
         | [] -> ""
         | shown -> " with " + String.concat ", " shown
 
-    Diagnostic.error code v.Span $"{headline} in MODEL {model} after {steps}: {v.Message}{values}"
+    let make =
+        if v.Kind = "witness" then
+            Diagnostic.info
+        else
+            Diagnostic.error
+
+    make code v.Span $"{headline} in MODEL {model} after {steps}: {v.Message}{values}"
     |> Option.foldBack withFix cause

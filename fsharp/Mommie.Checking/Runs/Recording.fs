@@ -23,22 +23,32 @@ let violated (v: Violation) : Violated =
         Values = v.Values
     }
 
+/// The recording of a violation that a search of the MODEL found.
+let internal ofViolation
+    (file: string)
+    (text: string)
+    (program: Program)
+    (model: Model)
+    (result: ModelResult)
+    (v: Violation)
+    : Recording =
+    {
+        Program = program.Name
+        File = file
+        Hash = Mommie.Core.Semantics.TraceFile.hash text
+        Model = model.Name
+        Open = false
+        Nodes = []
+        Reductions = result.Reductions
+        Principals = model.Principals
+        Violated = Some(violated v)
+        Trace = v.Trace
+    }
+
 /// The recording of a result's violation; None where nothing is violated or the run is not known. `file` and `text`: the program's
 /// file as it was named, and its text.
 let violation (file: string) (text: string) (program: Program) (result: ModelResult) : Recording option =
     match result.Violation, program.Models |> List.tryFind (fun m -> m.Name = result.Name) with
     | Some v, Some model when not v.Trace.Initial.IsEmpty || not v.Trace.Steps.IsEmpty ->
-        Some
-            {
-                Program = program.Name
-                File = file
-                Hash = Mommie.Core.Semantics.TraceFile.hash text
-                Model = model.Name
-                Open = false
-                Nodes = []
-                Reductions = result.Reductions
-                Principals = model.Principals
-                Violated = Some(violated v)
-                Trace = v.Trace
-            }
+        Some(ofViolation file text program model result v)
     | _ -> None

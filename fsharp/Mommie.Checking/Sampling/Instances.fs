@@ -345,6 +345,7 @@ type Synthesiser(program: Program) =
                     ExternFree = false
                     Timely = None
                     Check = invariantNames program
+                    Reaches = []
                     Doc = []
                     Span = Span.none
                 }
@@ -393,6 +394,7 @@ type Synthesiser(program: Program) =
                 Bounds = []
                 GlobalBounds = []
                 Check = invariantNames program
+                Reaches = []
                 Doc = []
             })
         |> List.distinct

@@ -10,6 +10,7 @@ type Cost =
     | Constant
     /// visits its set, unless the set caches its extremes
     | Extremum
+    | Visits
     | Sorts
     | CopiesResult
     /// extends its first argument, in place if that is the newest version
@@ -38,6 +39,7 @@ let row (builtin: Builtin) : Row =
         | Builtin.Count -> 1, [], Cost.Constant
         | Builtin.Min -> 1, [ ErrorKind.EmptyExtremum ], Cost.Extremum
         | Builtin.Max -> 1, [ ErrorKind.EmptyExtremum ], Cost.Extremum
+        | Builtin.Sum -> 1, [ ErrorKind.Overflow ], Cost.Visits
         | Builtin.Len -> 1, [], Cost.Constant
         | Builtin.Append -> 2, [], Cost.Extends
         | Builtin.Concat -> 2, [], Cost.Concatenates

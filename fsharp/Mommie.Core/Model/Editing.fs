@@ -142,5 +142,12 @@ let program (edit: Edit) (p: Program) : Program =
         Functions = List.map (func edit) p.Functions
         Nodes = List.map (node edit) p.Nodes
         Properties = [ for q in p.Properties -> { q with Formula = expr edit q.Formula } ]
+        Reachables =
+            [
+                for r in p.Reachables ->
+                    { r with
+                        Condition = expr edit r.Condition
+                    }
+            ]
         Models = List.map (model edit) p.Models
     }

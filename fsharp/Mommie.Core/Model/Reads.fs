@@ -59,6 +59,7 @@ let private ofNode (e: Expr) : Source list =
         | Builtin.Order
         | Builtin.Concat
         | Builtin.Slice
+        | Builtin.Sum
         | Builtin.Get -> []
     | IntLiteral _
     | StringLiteral _

@@ -384,6 +384,14 @@ type Property =
         Span: Span
     }
 
+/// `REACHABLE n : e`: some run reaches a state in which the condition holds.
+type Reachable =
+    {
+        Name: string
+        Condition: Expr
+        Span: Span
+    }
+
 /// The definition of an EXTERN in a MODEL.
 type ExternDefinition =
     {
@@ -439,6 +447,8 @@ type Model =
         Timely: TimelyDurations option
         /// the names to check, in the order of their declarations; default: all
         Check: string list
+        /// the same of the REACHABLEs
+        Reaches: string list
         Doc: string list
         Span: Span
     }
@@ -459,5 +469,7 @@ type Program =
         Functions: Function list
         Nodes: Node list
         Properties: Property list
+        /// Only the search for one of them sees it, so they change no other result.
+        Reachables: Reachable list
         Models: Model list
     }

@@ -122,7 +122,10 @@ let keywords: string[] = Tokens.keywords
 
 /// Words of a program that are not reserved: they are keywords wherever they do not name something.
 let contextualWords: Set<string> =
-    Spelling.contextualBuiltins.Keys |> Set.ofSeq |> Set.add "EVERY"
+    Spelling.contextualBuiltins.Keys
+    |> Set.ofSeq
+    |> Set.add "EVERY"
+    |> Set.add "REACHABLE"
 
 /// Whether a text could be a name of a program.
 let isName (text: string) =

@@ -17,7 +17,7 @@ let private undocumentedMember (m: Member) : Member =
     | TransitionMember t -> TransitionMember { t with Doc = [] }
 
 /// A declaration without its comments; None for what no node runs.
-let private running (d: Declaration) : Declaration option =
+let private running (conditions: Set<string>) (d: Declaration) : Declaration option =
     match d with
     | Role(t, s, parent, _, span) -> Some(Role(t, s, parent, [], span))
     | Const(t, name, _, span) -> Some(Const(t, name, [], span))
@@ -28,6 +28,7 @@ let private running (d: Declaration) : Declaration option =
     | Enum(name, members, _, span) -> Some(Enum(name, members, [], span))
     | Extern(kind, result, name, ps, _, span) -> Some(Extern(kind, result, name, ps, [], span))
     | Record(name, fields, _, span) -> Some(Record(name, fields, [], span))
+    | FunctionDeclaration f when conditions.Contains f.Name.Text -> None
     | FunctionDeclaration f -> Some(FunctionDeclaration { f with Doc = [] })
     | Node n ->
         Some(
@@ -39,13 +40,14 @@ let private running (d: Declaration) : Declaration option =
         )
     | Invariant _
     | Property _
+    | Reachable _
     | Model _ -> None
 
-/// The SHA-256 of the program's canonical text without comments, INVARIANTs, PROPERTYs and MODELs, in lower-case hexadecimal
-/// digits. Layout, comments and what is checked do not change it; everything that a node does, does.
-let programHash (program: Program) : string =
+/// The SHA-256 of the program's canonical text without comments, properties, MODELs and the named `conditions`, in lower-case
+/// hexadecimal digits. Layout, comments and what is checked do not change it; everything that a node does, does.
+let internal hashWithout (conditions: Set<string>) (program: Program) : string =
     { program with
-        Declarations = List.choose running program.Declarations
+        Declarations = List.choose (running conditions) program.Declarations
     }
     |> Printer.printProgram
     |> Encoding.UTF8.GetBytes

@@ -70,6 +70,7 @@ let builtinName (b: Builtin) : string =
     | Builtin.Concat -> "CONCAT"
     | Builtin.Slice -> "SLICE"
     | Builtin.Get -> "GET"
+    | Builtin.Sum -> "SUM"
 
 /// The built-in functions whose names are reserved words.
 let reservedBuiltins: Builtin list =
@@ -89,6 +90,6 @@ let reservedBuiltins: Builtin list =
 
 /// The built-in functions whose names a program may also declare.
 let contextualBuiltins: Map<string, Builtin> =
-    [ Builtin.Concat; Builtin.Slice; Builtin.Get ]
+    [ Builtin.Concat; Builtin.Slice; Builtin.Get; Builtin.Sum ]
     |> List.map (fun b -> builtinName b, b)
     |> Map.ofList

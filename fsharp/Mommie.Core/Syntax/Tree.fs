@@ -101,6 +101,7 @@ type Builtin =
     | Concat
     | Slice
     | Get
+    | Sum
 
 /// How "no auditor" was spelled: `NOONE`, or the paper's other spelling `NONE`, which earns a style warning.
 [<RequireQualifiedAccess>]
@@ -470,6 +471,8 @@ type Declaration =
     | Invariant of Name * Expr * doc: string list * Span
     /// `PROPERTY n FAIR i, d EVENTUALLY TIMELY d : e`
     | Property of Name * fair: Name list * timely: Name list * Expr * doc: string list * Span
+    /// `REACHABLE n : e`
+    | Reachable of Name * Expr * doc: string list * Span
     /// `MODEL n { ... }`
     | Model of Name * ModelItem list * doc: string list * Span
 

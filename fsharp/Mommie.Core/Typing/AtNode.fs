@@ -79,6 +79,7 @@ let principal
             Symbols = symbolsOf p
             Reporter = reporter
             CallPure = Set.empty
+            Conditions = Map.empty
             Sites = 0
         }
 

@@ -20,15 +20,20 @@ let private isFirst (ctx: Context) (name: S.Name) =
     | Some(_, at) -> Span.same at name.Span
     | None -> false
 
+/// The FUNCTIONs that nodes may call. The others are left in `ctx.Conditions`.
 let private functions (ctx: Context) (p: S.Program) : M.Function list =
+    let scope =
+        { closedScope "a FUNCTION outside the NODEs" with
+            Global = Allowed
+        }
+
     let typed =
         p.Declarations
         |> List.choose (fun d ->
             match d with
             | S.FunctionDeclaration f when isFirst ctx f.Name ->
                 match Map.tryFind f.Name.Text ctx.Symbols.Globals with
-                | Some(FunctionName(result, signature), _) ->
-                    Some(f.Name, Nodes.func ctx (closedScope "a FUNCTION outside the NODEs") f result signature)
+                | Some(FunctionName(result, signature), _) -> Some(f.Name, Nodes.func ctx scope f result signature)
                 | _ -> None
             | _ -> None)
 
@@ -63,8 +68,16 @@ let private functions (ctx: Context) (p: S.Program) : M.Function list =
             close (Set.union known more)
 
     ctx.CallPure <- close Set.empty
-    ignore recursive
-    List.map snd typed
+
+    ctx.Conditions <-
+        NamedConditions.among (List.map snd typed)
+        |> List.filter (fun f -> not (recursive.Contains f.Name))
+        |> List.map (fun f -> f.Name, f)
+        |> Map.ofList
+
+    typed
+    |> List.map snd
+    |> List.filter (fun f -> not (ctx.Conditions.ContainsKey f.Name))
 
 let private faults (ctx: Context) (p: S.Program) : M.Fault list =
     let found =
@@ -243,6 +256,7 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
 
     let nodes = nodes |> List.map (fun (n, symbols) -> Nodes.node ctx n symbols)
     let properties = each (Properties.property ctx byzantine)
+    let reachables = each (Properties.reachable ctx)
 
     let declared: Models.Declared =
         {
@@ -253,6 +267,7 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
             Functions = functions |> List.map (fun f -> f.Name, f) |> Map.ofList
             Nodes = nodes
             Properties = properties
+            Reachables = reachables
         }
 
     let models =
@@ -283,6 +298,7 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
         Functions = functions
         Nodes = nodes
         Properties = properties
+        Reachables = reachables
         Models = models
     }
 
@@ -299,6 +315,7 @@ let private context (symbols: Symbols) (reporter: Reporter) : Context =
         Symbols = symbols
         Reporter = reporter
         CallPure = Set.empty
+        Conditions = Map.empty
         Sites = 0
     }
 
@@ -324,6 +341,13 @@ let program' (p: S.Program) : M.Program option * Diagnostic list =
 /// The same while a listener hears what every name stands for.
 let heard (listener: Listener) (p: S.Program) : M.Program option * Diagnostic list * Symbols =
     checkWith (Reporter(Listener = Some listener)) p
+
+/// The names of the FUNCTIONs that only properties may call.
+let conditions (p: S.Program) : Set<string> =
+    let reporter = Reporter()
+    let ctx = context (fst (Declarations.symbols reporter p)) reporter
+    functions ctx p |> ignore
+    set ctx.Conditions.Keys
 
 /// Types a closed expression of a deployment, whose principals are names with the types of their roles.
 /// `want` is the type that its place asks for.

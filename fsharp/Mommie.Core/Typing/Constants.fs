@@ -24,6 +24,7 @@ let value
             Symbols = AtNode.symbolsOf p
             Reporter = Reporter()
             CallPure = Set.empty
+            Conditions = Map.empty
             Sites = 0
         }
 

@@ -9,6 +9,10 @@ module Typing =
     /// Resolves names, infers and checks types. The program is there exactly if no diagnostic is an error.
     let check (p: Mommie.Core.Syntax.Tree.Program) : Tree.Program option * Diagnostic list = Check.program' p
 
+    /// The hash that identifies a program in plans, generated code and traces: see `Identity.hashWithout`.
+    let programHash (p: Mommie.Core.Syntax.Tree.Program) : string =
+        Mommie.Core.Syntax.Identity.hashWithout (Check.conditions p) p
+
     /// Types an expression of a deployment whose value is a principal and that the NODE of a role evaluates; `principals` are
     /// those that the deployment names, with the type names of their roles and where they stand, `what` is for messages.
     /// The expression is there exactly if no diagnostic is.

@@ -75,6 +75,16 @@ and private evalNode (scope: Scope) (e: Expr) : Taint =
         List.zip (fieldsOf scope.Program record) values
         |> List.map (fun (field, value) -> Part.Field field.Name, eval scope value)
         |> compose
+    | BuiltinCall(Builtin.Sum, [ collection ]) ->
+        let whole = operand scope collection
+
+        let terms =
+            { whole with
+                Taint = project Part.Item whole.Taint
+            }
+
+        report scope (List.tryPick (hazardOf e Limit.Overflow terms) [ Mark.High; Mark.Low ])
+        builtin Builtin.Sum [ whole ] []
     | BuiltinCall(name, arguments) ->
         builtin name (List.map (operand scope) arguments) (certainMembers (silent scope) arguments.Head)
     | Unary(UnaryOp.Negate, inner) ->

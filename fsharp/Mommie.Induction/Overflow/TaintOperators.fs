@@ -117,6 +117,7 @@ let builtin (name: Builtin) (operands: Operand list) (certain: Taint list) : Tai
     match name with
     | Builtin.Min -> extremum atMost
     | Builtin.Max -> extremum atLeast
+    | Builtin.Sum -> shifted (project Part.Item (at 0))
     | Builtin.Append -> join (at 0) (nest Part.Item (at 1))
     | Builtin.Concat -> join (at 0) (at 1)
     | Builtin.Get -> join (project Part.Item (at 0)) (at 2)

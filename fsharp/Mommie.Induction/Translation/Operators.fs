@@ -246,6 +246,7 @@ let builtin (env: Env) (call: Expr) (name: Builtin) (first: Expr) (operands: Val
     | Builtin.Count, [ set ], _ -> Scalar(count env first set)
     | Builtin.Min, [ set ], _ -> Scalar(extremum env call.Span false set)
     | Builtin.Max, [ set ], _ -> Scalar(extremum env call.Span true set)
+    | Builtin.Sum, _, _ -> Scalar(approximate env call.Span "SUM" Sort.Int)
     | Builtin.Len, [ sequence ], _ -> Scalar(lengthOf sequence)
     | Builtin.Append, [ sequence; item ], _ ->
         concat sequence (Elements(number 1L, lambda "k" Sort.Int (fun _ -> termOf item)))

@@ -129,4 +129,19 @@ public static class Integers
         numbers.Count > 0
             ? Extremes.Of(numbers)?.Max ?? numbers.Max()
             : throw new SpecificationException("MAX({}) has no value");
+
+    /// <summary><c>SUM(s)</c> of a sequence.</summary>
+    /// <param name="terms">The numbers.</param>
+    /// <returns>Their sum.</returns>
+    /// <exception cref="OverflowException">It is outside 64 bits. A partial sum may be.</exception>
+    public static long Sum(IEnumerable<long> terms) =>
+        checked((long)terms.Aggregate(Int128.Zero, (total, term) => total + term));
+
+    /// <summary><c>SUM(m)</c> of a map.</summary>
+    /// <typeparam name="TKey">The type of its keys.</typeparam>
+    /// <param name="terms">The entries.</param>
+    /// <returns>The sum of their values.</returns>
+    /// <exception cref="OverflowException">It is outside 64 bits. A partial sum may be.</exception>
+    public static long Sum<TKey>(IEnumerable<KeyValuePair<TKey, long>> terms) =>
+        Sum(terms.Select(entry => entry.Value));
 }

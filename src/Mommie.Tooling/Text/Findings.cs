@@ -23,6 +23,7 @@ internal static class Findings
                 all.Add(Of(model.Violated));
             if (model.Verdict == ModelVerdict.Undecided)
                 all.Add(Plain(Undecided(model)));
+            all.AddRange(model.Reachable.Where(r => r.Witness is null).Select(r => Plain(r.Diagnostic)));
             all.AddRange(NeverFired(model).Select(Plain));
         }
 

@@ -25,6 +25,18 @@ internal static class Words
             _ => "undecided",
         };
 
+    /// <summary>The verdict of a REACHABLE.</summary>
+    internal static string Of(ReachVerdict verdict) =>
+        verdict switch
+        {
+            ReachVerdict.Reached => "reached",
+            ReachVerdict.Unreachable => "unreachable",
+            _ => "undecided",
+        };
+
+    /// <summary>What a recorded run shows of its property.</summary>
+    internal static string Shown(Violation run) => run.Code == "MOM4025" ? "reached" : "violated";
+
     /// <summary><c>proved</c>, <c>refuted</c>, <c>undecided</c>.</summary>
     internal static string Of(ProofVerdict verdict) =>
         verdict switch

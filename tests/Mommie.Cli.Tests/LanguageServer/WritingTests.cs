@@ -15,7 +15,7 @@ public sealed class WritingTests
     [InlineData("    IF (KNOWN [", "R PRIMARY ME", "VAR")]
     [InlineData("    IF (KNOWN [PRIMARY, ME, NOONE] ", "Order Reply", "accepted")]
     [InlineData("    IF (KNOWN [PRIMARY, ME, NOONE] Order {{ ", "seqNo m", "client")]
-    [InlineData("    accepted <- ", "CONCAT SLICE GET", "EVERY")]
+    [InlineData("    accepted <- ", "CONCAT SLICE GET SUM", "EVERY")]
     [InlineData("    // acc", "", "accepted")]
     public async Task What_fits_in_a_body_is_proposed(string line, string wanted, string unwanted) =>
         await ProposesAsync("    accepted <- accepted UNION", line, wanted, unwanted);

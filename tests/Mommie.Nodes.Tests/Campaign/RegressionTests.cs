@@ -23,6 +23,10 @@ public sealed class RegressionTests
         ["a quorum's own set in a KNOWN"] =
             "TRANSITION Go WHERE KNOWN [q P >= 1, ME, NOONE] Vote {{ n == COUNT(q); }} @@{ last <- 1; @@}",
         ["FOR over an empty literal"] = "TRANSITION Go FOR Peer p IN {} @@{ last <- 1; @@}",
+        ["SUM of sequences and maps"] = """
+            TRANSITION Go WHEN [P >= 2, ME, NOONE] Vote {{ n == *votes; }} WHERE SUM(votes) > SUM(MAP{}) + SUM(SEQ{})
+            @@{ last <- SUM(SEQ{ 9223372036854775807, SUM(votes), -9223372036854775807 }); @@}
+            """,
         ["a name without values in a CITING"] =
             "TRANSITION Go @@{ PUBLISH [ME, P, NOONE] Done() CITING FORALL x IN {} : [_, ME, P] Vote {{ WHERE x => x; }}; @@}",
         ["a name without values in expressions"] = """

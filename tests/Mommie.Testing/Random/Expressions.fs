@@ -321,6 +321,17 @@ and private builtin (scope: Scope) (t: Type) (depth: int) (b: Builtin) : Product
     match b, t with
     | Builtin.Count, _ -> provided t.IsTInt (fun () -> apply [ any (TSet(someType scope)) ])
     | Builtin.Len, _ -> provided t.IsTInt (fun () -> apply [ any (TSeq(someType scope)) ])
+    | Builtin.Sum, _ ->
+        provided t.IsTInt (fun () ->
+            apply
+                [
+                    any (
+                        if scope.Choices.Chance 50 then
+                            TSeq t
+                        else
+                            TMap(someType scope, t)
+                    )
+                ])
     | (Builtin.Min | Builtin.Max), _ ->
         provided t.IsTInt (fun () ->
             let nonEmpty =

@@ -371,6 +371,8 @@ let generate (seed: int) : string =
         if isLive then
             Properties.temporal scope inputs
         yield! model scope (faulty @ Properties.restrictions scope inputs definesReads)
+        if choices.Chance 25 then
+            Properties.reachable scope
     ]
     |> String.concat "\n"
 

@@ -56,6 +56,15 @@ let private facts (scope: Scope) (percent: int) : string list =
                         yield! observations scope ($"{name}.{variable}", variableType)
     ]
 
+/// A condition, or sometimes the call of a FUNCTION that names it, with the declaration.
+let private named (scope: Scope) (condition: string) : string * string list =
+    if scope.Choices.Chance 15 then
+        let name = scope.Choices.Fresh "is"
+
+        call name (List.map fst scope.Locals), [ $"FUNCTION Bool {call name (parameters scope.Locals)} = {condition};" ]
+    else
+        condition, []
+
 /// An invariant that is always true. It lists conditions on the nodes, from whose reachable values the oracles derive
 /// invariants that only just hold or fail.
 let probes (outer: Scope) : string =
@@ -75,7 +84,25 @@ let probes (outer: Scope) : string =
         ]
 
     let listed = if conditions.IsEmpty then [ "TRUE" ] else conditions
-    $"""INVARIANT Probes : {{ SEQ{{ {String.concat ", " listed} }} | {generators} }} != {{ SEQ{{}} }}"""
+    let calls, declarations = listed |> List.map (named scope) |> List.unzip
+
+    [
+        yield! List.concat declarations
+        $"""INVARIANT Probes : {{ SEQ{{ {String.concat ", " calls} }} | {generators} }} != {{ SEQ{{}} }}"""
+    ]
+    |> String.concat "\n"
+
+/// A condition that some run may or may not reach.
+let reachable (outer: Scope) : string =
+    let choices = outer.Choices
+
+    let generators, scope =
+        witnesses (enter Position.Invariant outer) (fun () -> "HONEST")
+
+    let fact () : string =
+        choices.TryPick(facts scope 100) |> Option.defaultValue "TRUE"
+
+    $"REACHABLE Goal : EXISTS {generators} : {fact ()} && !{fact ()}"
 
 let rec private formula (scope: Scope) (depth: int) : string =
     let choices = scope.Choices

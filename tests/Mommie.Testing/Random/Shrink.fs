@@ -125,6 +125,7 @@ let private simplerNodes (n: Node) : Node list =
 let private simplerDeclarations (p: Program) : Program seq =
     seq {
         for properties in omissions p.Properties -> { p with Properties = properties }
+        for reachables in omissions p.Reachables -> { p with Reachables = reachables }
         for assumptions in omissions p.Assumptions -> { p with Assumptions = assumptions }
         for faults in omissions p.Faults -> { p with Faults = faults }
         for m in List.collect simplerModels p.Models -> { p with Models = [ m ] }

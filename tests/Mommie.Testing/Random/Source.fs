@@ -187,6 +187,7 @@ let private write (extracts: bool) (program: Program) : string =
         yield! List.map (func program) program.Functions
         yield! List.collect (node program extracts) program.Nodes
         yield! List.map (property program) program.Properties
+        for r in program.Reachables -> $"REACHABLE {r.Name} : {Show.expr program r.Condition}"
         yield! List.map (model program) program.Models
     ]
     |> String.concat "\n"

@@ -30,6 +30,7 @@ let patternAt (program: M.Program) (record: string) line column : M.Pattern opti
         n.Transitions |> List.iter (Walk.transition visitor)
 
     program.Properties |> List.iter (fun p -> Walk.expr visitor p.Formula)
+    program.Reachables |> List.iter (fun r -> Walk.expr visitor r.Condition)
     found
 
 let private issuers (slot: M.IssuerSlot) : Type =

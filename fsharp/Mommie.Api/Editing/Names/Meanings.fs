@@ -83,4 +83,4 @@ let tell (symbols: Symbols) (name: string) (meaning: Meaning) : NameKind * strin
             | _ -> ""
 
         NameKind.Field, $"{t}{name}", $"A field of RECORD {r}."
-    | OfProperty -> NameKind.Property, name, "An INVARIANT or a PROPERTY."
+    | OfProperty -> NameKind.Property, name, "An INVARIANT, a PROPERTY or a REACHABLE."

@@ -85,6 +85,7 @@ let private declarations (symbols: Symbols) (p: Program) : Reference list =
                 fields
                 |> List.map (fun f -> declared NameKind.Field (Some(OfRecord r.Text)) f.Name)
             | Invariant(name, _, _, _)
+            | Reachable(name, _, _, _)
             | Property(name, _, _, _, _, _) -> [ declared NameKind.Property (Some OfProperty) name ]
             | Model(name, _, _, _) -> [ declared NameKind.Model None name ]
             | Extern(_, _, name, ps, _, _) ->

@@ -126,6 +126,7 @@ let private declaration (d: Declaration) : Symbol list =
             symbol NameKind.Node $"IN {n.Set.Text}" n.Span n.Role (memberSymbols n.Members)
         ]
     | Invariant(name, _, _, span) -> [ symbol NameKind.Property "INVARIANT" span name [] ]
+    | Reachable(name, _, _, span) -> [ symbol NameKind.Property "REACHABLE" span name [] ]
     | Property(name, _, _, _, _, span) -> [ symbol NameKind.Property "PROPERTY" span name [] ]
     | Model(name, _, _, span) -> [ symbol NameKind.Model "" span name [] ]
     | Assume _
@@ -204,6 +205,7 @@ let documentation (p: Program) : (Span * string list) list =
         | Extern(_, _, name, _, doc, _)
         | Record(name, _, doc, _)
         | Invariant(name, _, doc, _)
+        | Reachable(name, _, doc, _)
         | Property(name, _, _, _, doc, _)
         | Model(name, _, doc, _) -> [ name.Span, doc ]
         | FunctionDeclaration f -> [ f.Name.Span, f.Doc ]

@@ -349,6 +349,7 @@ and private builtin env own (e: Expr) b (args: Expr list) =
         integers "Max" [ translate env TInt x; translate env TInt y ]
     | Builtin.Min, [ s ] -> integers "Min" [ sub s ]
     | Builtin.Max, [ s ] -> integers "Max" [ sub s ]
+    | Builtin.Sum, [ terms ] -> integers "Sum" [ sub terms ]
     | Builtin.Append, [ s; x ] -> call (translate env own s) "Append" [ translate env (elementOf own) x ]
     | Builtin.Concat, [ s; t ] -> sequences "Concat" [ translate env own s; translate env own t ]
     | Builtin.Slice, [ s; from; until ] ->

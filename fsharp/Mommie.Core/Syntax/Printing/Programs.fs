@@ -353,6 +353,7 @@ let private declaration (d: Declaration) : Doc =
     | FunctionDeclaration f -> func f
     | Node n -> node n
     | Invariant(n, e, doc, _) -> claim ("INVARIANT " + n.Text) e |> documented doc
+    | Reachable(n, e, doc, _) -> claim ("REACHABLE " + n.Text) e |> documented doc
     | Property(n, fair, timely, e, doc, _) ->
         let fair = if List.isEmpty fair then "" else " FAIR " + names fair
 
@@ -392,6 +393,7 @@ let private groupOf (d: Declaration) =
     | Duration _ -> 7
     | FunctionDeclaration _ -> 8
     | Invariant _
+    | Reachable _
     | Property _ -> 9
     | Node _ -> 10
     | Model _ -> 11

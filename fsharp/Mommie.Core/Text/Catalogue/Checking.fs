@@ -176,6 +176,25 @@ let entries: CatalogueEntry list =
             "RETIRE [_, _, _] Permit;   and later   WHERE KNOWN [s, ME, NOONE] Permit"
             "semantics.md, The RETIRE check"
         entry
+            "MOM4024"
+            "REACHABLE is not reached"
+            "The search was exhaustive, and no state of the MODEL satisfies the condition. The MODEL may be too small \
+             to do what it is meant to, so that its invariants hold vacuously."
+            "REACHABLE Decided : EXISTS l IN L : l.chosen != NIL   with   INPUT propose AT MOST 0;"
+            "model-checking.md, Reachability"
+        entry
+            "MOM4025"
+            "REACHABLE is reached"
+            "The trace is a witness: its last state satisfies the condition."
+            "mommie verify P.mommie --trace traces"
+            "model-checking.md, Reachability"
+        entry
+            "MOM4026"
+            "REACHABLE is undecided"
+            "No state that was searched satisfies the condition, but the search was incomplete."
+            "mommie verify P.mommie --max-states 10"
+            "model-checking.md, Reachability"
+        entry
             "MOM4030"
             "cannot resume from checkpoint"
             "Resuming needs an undamaged checkpoint and the same tool version, program, MODEL and options \

@@ -215,6 +215,19 @@ let private expressions =
             "misplaced NOONE or ANYONE",
             "These keywords are allowed only in auditor slots.",
             "PROGRAM P\nROLE Node N;\nASSUME COUNT(NOONE) == 0;"
+            "MOM2214",
+            "named condition outside a property",
+            "A FUNCTION that uses `p.x`, PUBLISHED, HONEST or CORRECT, directly or through others, is allowed only where \
+             those are.",
+            "PROGRAM P\nROLE Node N;\nFUNCTION Bool allHonest() = HONEST(N) == N;\nASSUME allHonest();"
+            "MOM2215",
+            "named condition expands too far",
+            "Each call of a named condition is replaced by its body. One call may expand to at most 1,000 calls.",
+            "PROGRAM P\nROLE Node N;\nFUNCTION Bool a() = HONEST(N) == N;\n\
+             FUNCTION Bool b() = a() && a() && a() && a() && a() && a();\n\
+             FUNCTION Bool c() = b() && b() && b() && b() && b() && b();\n\
+             FUNCTION Bool d() = c() && c() && c() && c() && c() && c();\n\
+             FUNCTION Bool e() = d() && d() && d() && d() && d() && d();\nINVARIANT I : e()"
         ]
 
 /// In the order of their codes.

@@ -70,6 +70,7 @@ let builtinCall (em: Emission) builtin (args: MExpr list) (translated: Expr list
     | Builtin.Count, _, [ a ] -> Apply("Cardinality", [ a ])
     | Builtin.Min, _, [ a ] -> Apply(em.Demand("min", "Min"), [ a ])
     | Builtin.Max, _, [ a ] -> Apply(em.Demand("max", "Max"), [ a ])
+    | Builtin.Sum, _, [ a ] -> Apply(em.Demand("sum", "Sum"), [ a ])
     | Builtin.Len, _, [ a ] -> Apply("Len", [ a ])
     | Builtin.Append, _, [ a; b ] -> Apply("Append", [ a; b ])
     | Builtin.Concat, _, [ a; b ] -> Infix("\\o", a, b)

@@ -153,6 +153,7 @@ let private operatorSections
             [
                 "min"
                 "max"
+                "sum"
                 "the"
                 "any"
                 "positive"

@@ -59,6 +59,18 @@ let values (e: Emission) (l: Letters) (words: string array) : Definition option 
     | "max" ->
         define name [ s ] (Choose(bound x (Name s), Forall([ bound y (Name s) ], Infix(">=", Name x, Name y))))
         |> commented []
+    | "sum" ->
+        let keys = Prefix("DOMAIN", Name m)
+        let rest = At(Name a, Infix("\\", Name s, Set [ Name x ]))
+
+        let first =
+            Let([ define x [] (Choose(bound y (Name s), Bool true)) ], Infix("+", At(Name m, Name x), rest))
+
+        let partial =
+            defineFunction a [ bound s (Prefix("SUBSET", keys)) ] (If(equal (Name s) (Set []), Int 0L, first))
+
+        define name [ m ] (Let([ partial ], At(Name a, keys)))
+        |> commented [ "The sum of the values of a function or sequence." ]
     | "slice" ->
         let length = Apply("Len", [ Name s ])
         let first = If(Infix("<", Name m, Int 0L), Int 1L, Infix("+", Name m, Int 1L))

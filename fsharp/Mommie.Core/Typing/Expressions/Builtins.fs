@@ -58,6 +58,15 @@ let builtin
             | _ -> unexpected s "a SET" "COUNT counts the members of a set."
         | S.Builtin.Min
         | S.Builtin.Max -> made TInt [ expectAs ctx infer scope (TSet TInt) $" for {name}" args.Head ]
+        | S.Builtin.Sum ->
+            let terms = infer scope None args.Head
+
+            match terms.Type with
+            | TSeq item
+            | TMap(_, item) when isSubtype parents item TInt -> made TInt [ terms ]
+            | TSet _ ->
+                unexpected terms "a MAP or SEQ of Int" "A set merges equal terms. Write SUM(MAP{ x: term | x IN S })."
+            | _ -> unexpected terms "a MAP or SEQ of Int" "SUM adds the values of a map or the items of a sequence."
         | S.Builtin.Len ->
             let s = infer scope None args.Head
 

@@ -12,6 +12,38 @@ open Mommie.Core.Typing.References
 module S = Mommie.Core.Syntax.Tree
 module M = Mommie.Core.Model.Tree
 
+/// What the call of a named condition stands for.
+let private expanded (ctx: Context) (scope: Scope) (name: S.Name) (call: M.Expr) : M.Expr =
+    denied
+        ctx
+        "MOM2214"
+        name.Span
+        $"the FUNCTION '{name.Text}', which uses p.x, PUBLISHED, HONEST or CORRECT,"
+        scope.Global
+        "A node knows others only by what they publish: use a pattern."
+
+    let visible =
+        set
+            [
+                yield! scope.Locals.Keys
+                yield! scope.Atoms.Keys
+                yield! ctx.Symbols.Globals.Keys
+                for node in Option.toList scope.Node do
+                    yield! node.Names.Keys
+            ]
+
+    match NamedConditions.expand ctx.Conditions visible call with
+    | Some body -> body
+    | None ->
+        error
+            ctx
+            "MOM2215"
+            name.Span
+            $"the call of '{name.Text}' expands to more than {NamedConditions.MostCalls} calls of named conditions"
+            "Bind repeated calls with LET, or use FORALL."
+
+        call
+
 let private builtins = Mommie.Core.Model.BuiltinTable.names @ [ "!" ]
 
 /// The built-in function that a call of the name means, unless the program declares something callable under that name.
@@ -112,6 +144,10 @@ let call (ctx: Context) (infer: Infer) (scope: Scope) span (name: S.Name) (args:
                     "Use a FUNCTION that calls no EXTERN."
 
             made result (M.CallFunction(name.Text, arguments signature))
+            |> if ctx.Conditions.ContainsKey name.Text then
+                   expanded ctx scope name
+               else
+                   id
         | Some(RecordName fields, _) -> made (TRecord name.Text) (M.MakeRecord(name.Text, arguments fields))
         | Some(ExternName(kind, result, signature), _) ->
             let result = Option.defaultValue errorType result

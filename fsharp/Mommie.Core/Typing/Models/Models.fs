@@ -85,6 +85,7 @@ type Declared =
         Functions: Map<string, M.Function>
         Nodes: M.Node list
         Properties: M.Property list
+        Reachables: M.Reachable list
     }
 
 let private missing ctx (name: S.Name) (d: Declared) (bound: Map<string, S.Name * S.Expr>) =
@@ -333,7 +334,8 @@ let model (ctx: Context) (d: Declared) (name: S.Name) (items: S.ModelItem list) 
             | _ -> None)
         |> once ctx "EXTERN FREE"
 
-    let properties = d.Properties |> List.map _.Name
+    let properties =
+        (d.Properties |> List.map _.Name) @ (d.Reachables |> List.map _.Name)
 
     let asked =
         items
@@ -356,6 +358,9 @@ let model (ctx: Context) (d: Declared) (name: S.Name) (items: S.ModelItem list) 
                 (mendName ctx.Reporter properties n.Text "Name an INVARIANT or a PROPERTY.")
         elif asked |> List.take i |> List.exists (fun o -> o.Text = n.Text) then
             error ctx "MOM2611" n.Span $"CHECK names '{n.Text}' twice" "Keep one of them.")
+
+    let isAsked (property: string) : bool =
+        asked.IsEmpty || asked |> List.exists (fun n -> n.Text = property)
 
     {
         Name = name.Text
@@ -390,11 +395,8 @@ let model (ctx: Context) (d: Declared) (name: S.Name) (items: S.ModelItem list) 
                 | S.Timely(durations, except, at) -> Some(ModelItems.timely ctx durations except, at)
                 | _ -> None)
             |> once ctx "TIMELY"
-        Check =
-            if asked.IsEmpty then
-                properties
-            else
-                properties |> List.filter (fun p -> asked |> List.exists (fun n -> n.Text = p))
+        Check = d.Properties |> List.map _.Name |> List.filter isAsked
+        Reaches = d.Reachables |> List.map _.Name |> List.filter isAsked
         Doc = doc
         Span = span
     }

@@ -1,4 +1,4 @@
-/// INVARIANTs and PROPERTYs.
+/// INVARIANTs, PROPERTYs and REACHABLEs.
 module Mommie.Core.Typing.Properties
 
 open Mommie.Core.Text
@@ -190,6 +190,23 @@ let property (ctx: Context) (byzantine: string list) (d: S.Declaration) : M.Prop
                 Fair = names ctx "FAIR" false fair
                 Timely = names ctx "EVENTUALLY TIMELY" true timely
                 Doc = doc
+                Span = span
+            }
+    | _ -> None
+
+/// Types a REACHABLE.
+let reachable (ctx: Context) (d: S.Declaration) : M.Reachable option =
+    match d with
+    | S.Reachable(name, e, _, span) ->
+        let scope =
+            { closedScope "a REACHABLE" with
+                Global = Allowed
+            }
+
+        Some
+            {
+                Name = name.Text
+                Condition = expectAs ctx (Expressions.infer ctx) scope TBool " for a REACHABLE" e
                 Span = span
             }
     | _ -> None

@@ -32,6 +32,7 @@ let private globalsOf (d: S.Declaration) : (S.Name * Global) list =
     | S.Faults _
     | S.Node _
     | S.Invariant _
+    | S.Reachable _
     | S.Property _
     | S.Model _ -> []
 
@@ -91,6 +92,7 @@ let private typed (report: Reporter) (p: S.Program) (names: Map<string, Global *
         | S.Faults _
         | S.Node _
         | S.Invariant _
+        | S.Reachable _
         | S.Property _
         | S.Model _ -> globals)
 
@@ -344,6 +346,7 @@ let symbols (report: Reporter) (p: S.Program) : Symbols * (S.NodeDeclaration * N
     labels "a property" (fun d ->
         match d with
         | S.Invariant(name, _, _, _)
+        | S.Reachable(name, _, _, _)
         | S.Property(name, _, _, _, _, _) -> Some name
         | _ -> None)
 

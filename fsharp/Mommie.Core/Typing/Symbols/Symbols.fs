@@ -166,7 +166,7 @@ type Meaning =
     | OfScope of LocalName
     /// a field of a record
     | OfRecord of record: string
-    /// an INVARIANT or a PROPERTY
+    /// an INVARIANT, a PROPERTY or a REACHABLE
     | OfProperty
 
 /// A name where it stands, and where what it stands for is introduced. Fields and properties are found by their names.
@@ -210,6 +210,8 @@ type Context =
         Reporter: Reporter
         /// FUNCTIONs of the program that call an EXTERN PURE, directly or not
         mutable CallPure: Set<string>
+        /// FUNCTIONs of the program that only properties may call
+        mutable Conditions: Map<string, M.Function>
         /// how many PUBLISH statements were typed so far
         mutable Sites: int
     }

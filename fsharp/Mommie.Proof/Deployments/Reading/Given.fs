@@ -56,6 +56,7 @@ let private declarations (program: Program) : Program =
         Nodes = []
         Faults = []
         Properties = []
+        Reachables = []
         Models = []
     }
 
@@ -91,6 +92,7 @@ let private model (given: Given) : Model =
         ExternFree = true
         Timely = None
         Check = []
+        Reaches = []
         Doc = []
         Span = Span.none
     }

@@ -19,13 +19,17 @@ internal static class TraceOutput
     /// <summary>Writes a trace file for each violation: into one file, or one a MODEL below a directory.</summary>
     internal static void Write(Session session, IRenderer renderer, VerifyReport report, string target)
     {
-        var violated = Violated(report);
         var file = IsFile(target);
+        var violated = Violated(report);
+
+        // A single file is for the counterexample, if there is one.
+        if (!file || violated.Count == 0)
+            violated.AddRange(Witnesses(report));
         if (file && violated.Count > 1)
             throw new InputException(
                 "MOM8004",
                 target,
-                $"the traces of {violated.Count} MODELs would be written here",
+                $"the traces of {violated.Count} {(Violated(report).Count > 0 ? "MODELs" : "REACHABLEs")} would be written here",
                 "Name a directory, or one MODEL with --model."
             );
         foreach (var (model, violation) in violated)
@@ -47,7 +51,7 @@ internal static class TraceOutput
         bool whole
     )
     {
-        foreach (var (model, violation) in Violated(report))
+        foreach (var (model, violation) in Violated(report).Concat(Witnesses(report)))
             WriteRun(model, violation);
         foreach (var claim in report.Induction?.Claims ?? [])
         {
@@ -86,6 +90,12 @@ internal static class TraceOutput
     }
 
     private static bool IsFile(string target) => target.EndsWith(".jsonl", StringComparison.Ordinal);
+
+    private static IEnumerable<(string Name, Violation Run)> Witnesses(VerifyReport report) =>
+        from model in report.Models
+        from reached in model.Reachable
+        where reached.Witness is not null
+        select ($"{model.Name}-{reached.Name}", reached.Witness);
 
     // Violations whose runs are known.
     private static List<(string Model, Violation Violation)> Violated(VerifyReport report) =>

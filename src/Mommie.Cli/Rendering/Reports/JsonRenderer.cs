@@ -293,6 +293,24 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         Strings(json, "vacuous", m.Vacuous);
         if (m.CrossCheck is { } crossCheck)
             CrossCheckJson.Write(json, crossCheck);
+        if (m.Reachable.Count > 0)
+            List(json, "reachable", m.Reachable, r => WriteReachable(json, r));
+    }
+
+    private static void WriteReachable(Utf8JsonWriter json, ReachReport r)
+    {
+        json.WriteString("name", r.Name);
+        json.WriteString("verdict", Words.Of(r.Verdict));
+        json.WriteString("message", r.Diagnostic.Message);
+        if (r.Witness is null)
+        {
+            json.WriteNull("witness");
+            return;
+        }
+
+        json.WriteStartObject("witness");
+        WriteViolation(json, r.Witness);
+        json.WriteEndObject();
     }
 
     private static void WriteExplosion(Utf8JsonWriter json, ModelReport m)

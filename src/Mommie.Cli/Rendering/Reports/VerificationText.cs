@@ -39,10 +39,7 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
             WriteProofs(report.Induction, withLemmas);
         WriteScoped(ScopedFacts.Of(report.Deployments));
         foreach (var model in report.Models)
-        {
-            if (model.Violated is not null)
-                WriteViolation(model.Violated);
-        }
+            WriteFailures(model);
 
         if (report.Induction is not null)
             WriteFailures(report.Induction);
@@ -59,8 +56,7 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
         {
             output.WriteLine(style.Strong($"MODEL {model.Name}"));
             WriteFacts(ReportFact.Of(model, verbose: true));
-            if (model.Violated is not null)
-                WriteViolation(model.Violated);
+            WriteFailures(model);
         }
 
         if (report.Induction is { } induction)
@@ -152,6 +148,39 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
         }
 
         table.Write(output, style);
+        WriteReachable(models);
+    }
+
+    private void WriteReachable(IReadOnlyList<ModelReport> models)
+    {
+        if (models.All(m => m.Reachable.Count == 0))
+            return;
+        var table = new Table("REACHABLE", "verdict", "MODEL", "depth>");
+        foreach (var m in models)
+        foreach (var r in m.Reachable)
+        {
+            Func<string, string> colour = r.Verdict switch
+            {
+                ReachVerdict.Reached => style.Good,
+                ReachVerdict.Unreachable => style.Bad,
+                _ => style.Doubtful,
+            };
+            var depth = r.Witness is { } run ? Words.Number(run.TraceLength) : "";
+            table.Add([r.Name, Words.Of(r.Verdict), m.Name, depth], 1, colour);
+        }
+
+        table.Write(output, style);
+    }
+
+    private void WriteFailures(ModelReport model)
+    {
+        if (model.Violated is not null)
+            WriteViolation(model.Violated);
+        foreach (var missed in model.Reachable.Where(r => r.Witness is null))
+        {
+            diagnostics.Write(missed.Diagnostic);
+            output.WriteLine();
+        }
     }
 
     private static string NeverFired(ModelReport m)

@@ -22,7 +22,7 @@ internal static class TracePage
         var title =
             v.Property.Length == 0
                 ? $"{trace.ProgramName}: a run of MODEL {trace.Model}"
-                : $"{trace.ProgramName}: {v.Property} is violated in MODEL {trace.Model}";
+                : $"{trace.ProgramName}: {v.Property} is {Words.Shown(v)} in MODEL {trace.Model}";
         return DiagramPage.Of(
             title,
             Head(trace) + filter.Controls(),
@@ -43,7 +43,7 @@ internal static class TracePage
         else
             head.Append(
                 CultureInfo.InvariantCulture,
-                $"<b>{Page.Escape(v.Property)} is violated</b> {(v.Cycle >= 0 ? "by a run that never ends" : $"after {Words.Count(v.TraceLength, "step")}")}"
+                $"<b>{Page.Escape(v.Property)} is {Words.Shown(v)}</b> {(v.Cycle >= 0 ? "by a run that never ends" : $"after {Words.Count(v.TraceLength, "step")}")}"
             );
         head.Append(CultureInfo.InvariantCulture, $" <small>{Meta(trace)}</small></h1>\n");
         if (v.Property.Length == 0)

@@ -142,6 +142,8 @@ let private ofBuiltin (scope: Scope) (e: Expr) (builtin: Builtin) (args: Expr li
             |> Option.map (fun name -> $"Keep the result in a variable, and update it along with {name}.")
 
         linear scope e first "visits" fix
+    | BuiltinTable.Cost.Visits ->
+        linear scope e first "visits" (Some "Keep the total in a variable, and update it with each change.")
     | BuiltinTable.Cost.Sorts -> linear scope e first "sorts" None
     | BuiltinTable.Cost.CopiesResult ->
         linear scope e e "copies" (Some "Slice a constant number of items, or keep them in a MAP.")

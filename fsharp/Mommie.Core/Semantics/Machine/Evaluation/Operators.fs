@@ -64,6 +64,25 @@ let builtin (span: Span) (b: Builtin) (args: Code[]) : Code =
                     else
                         Array.max numbers
                 )
+    | Builtin.Sum ->
+        fun ctx ->
+            let terms = a ctx
+
+            // Only the total can overflow, so that the order of the terms does not matter.
+            let total =
+                (domain terms).Items
+                |> Array.sumBy (fun key ->
+                    bigint
+                        (if terms.Kind = Kind.Map then
+                             lookup terms key
+                         else
+                             terms.Items[int key.Number])
+                            .Number)
+
+            if total < bigint Int64.MinValue || total > bigint Int64.MaxValue then
+                noValue ErrorKind.Overflow span "the number is outside 64 bits"
+            else
+                ofInt (int64 total)
     | Builtin.Append ->
         let item = args[1]
         fun ctx -> ofSeq (Array.append (a ctx).Items [| item ctx |])

@@ -404,6 +404,10 @@ let private invariant: P<Declaration> =
     documented (keyword "INVARIANT" >>. name .>> defines ':' .>>. expr .>> opt (token ';')) (fun (n, e) doc span ->
         Invariant(n, e, doc, span))
 
+let private reachable: P<Declaration> =
+    documented (word "REACHABLE" >>. name .>> defines ':' .>>. expr .>> opt (token ';')) (fun (n, e) doc span ->
+        Reachable(n, e, doc, span))
+
 let private property: P<Declaration> =
     let fair = opt (keyword "FAIR" >>. names) |>> Option.defaultValue []
 
@@ -444,6 +448,7 @@ let private declaration: P<Declaration> =
     fun s ->
         match table.TryGetValue(peek s) with
         | true, p -> p s
+        | _ when peekText s = "REACHABLE" -> reachable s
         | _ -> wanted "a declaration"
 
 /// `PROGRAM p` and its declarations, up to the end of the text.

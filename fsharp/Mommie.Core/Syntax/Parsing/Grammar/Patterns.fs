@@ -207,12 +207,20 @@ let beginsEvery (s: Stream) : bool =
     && peekAt s 1 = Tokens.Identifier
     && peekAt s 2 <> Tokens.Identifier
 
+/// Whether `REACHABLE n :` follows. REACHABLE is not reserved, and can be a binder.
+let beginsReachable (s: Stream) : bool =
+    peekText s = "REACHABLE" && peekAt s 1 = Tokens.Identifier && peekAt s 2 = ':'
+
 let private patternBody: P<PatternBody> =
     fun s ->
         if peek s = '(' then
             (parenthesised right |>> Positional) s
         else
-            let binder = if beginsEvery s then Reply(None) else (opt name) s
+            let binder =
+                if beginsEvery s || beginsReachable s then
+                    Reply(None)
+                else
+                    (opt name) s
 
             if peek s = '{' then
                 (constraints |>> fun cs -> Constraints(binder.Result, cs)) s

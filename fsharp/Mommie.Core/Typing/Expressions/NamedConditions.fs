@@ -1,0 +1,122 @@
+/// FUNCTIONs that read the state of a run. Each call is replaced by the body, so that every later stage sees a property as if
+/// it had been written out.
+module internal Mommie.Core.Typing.NamedConditions
+
+open System.Collections.Generic
+open System.Linq
+open Mommie.Core.Model
+open Mommie.Core.Model.Tree
+
+/// How many calls one call may expand to.
+[<Literal>]
+let MostCalls = 1_000
+
+let private readsRun (source: Reads.Source) : bool =
+    match source with
+    | Reads.Source.NodeVariable _
+    | Reads.Source.Published _
+    | Reads.Source.Honest
+    | Reads.Source.Correct -> true
+    | _ -> false
+
+/// The functions that use `p.x`, PUBLISHED, HONEST or CORRECT, directly or through others.
+let among (functions: Function list) : Function list =
+    let callers =
+        functions
+        |> List.collect (fun f ->
+            [
+                for e in Walk.all f.Body do
+                    match e.Node with
+                    | CallFunction(callee, _) -> callee, f.Name
+                    | _ -> ()
+            ])
+        |> fun calls -> calls.ToLookup(fst, snd)
+
+    let found = HashSet<string>()
+
+    let rec add (names: string list) : unit =
+        match names with
+        | [] -> ()
+        | name :: rest ->
+            add (
+                if found.Add name then
+                    List.ofSeq callers[name] @ rest
+                else
+                    rest
+            )
+
+    for f in functions do
+        if Reads.through [] [ f.Body ] |> Set.exists readsRun then
+            add [ f.Name ]
+
+    functions |> List.filter (_.Name >> found.Contains)
+
+let private bindersIn (e: Expr) : string list =
+    let found = ResizeArray<string>()
+
+    Walk.expr
+        { Walk.nothing with
+            Binder = _.Name >> found.Add
+        }
+        e
+
+    List.ofSeq found
+
+/// A new name for each of `own` that is taken. No name may hide another.
+let private apart (taken: Set<string>) (own: string list) : Map<string, string> =
+    let used = HashSet<string>(Seq.append taken own)
+
+    own
+    |> List.distinct
+    |> List.map (fun name ->
+        name,
+        if taken.Contains name then
+            Seq.initInfinite (fun i -> $"{name}_{i + 2}") |> Seq.find used.Add
+        else
+            name)
+    |> Map.ofList
+
+/// The body with the arguments of a call. A name is substituted; any other argument is evaluated once, by a LET.
+let private applied (taken: Set<string>) (f: Function) (arguments: Expr list) (call: Expr) : Expr =
+    let substituted, bound =
+        List.zip f.Parameters arguments
+        |> List.partition (fun (p, a) -> a.Node.IsLocal && a.Type = p.Type)
+
+    let names =
+        (bound |> List.map (fst >> _.Name)) @ bindersIn f.Body
+        |> apart (taken + set (List.collect bindersIn arguments))
+
+    let rules: Rewrite.Rules =
+        {
+            Rename = fun name -> names.TryFind name |> Option.defaultValue name
+            Replace =
+                fun e ->
+                    substituted
+                    |> List.tryFind (fun (p, _) -> e.Node = Local p.Name)
+                    |> Option.map (fun (_, a) -> { e with Node = a.Node })
+        }
+
+    (bound, Rewrite.expr rules f.Body)
+    ||> List.foldBack (fun (p, a) body ->
+        { body with
+            Node = Let(Rewrite.binder rules p, a, body)
+            Span = call.Span
+        })
+
+/// The expression without calls of `conditions`, or None if there are more than `MostCalls`. `visible` are the names in its scope.
+let expand (conditions: Map<string, Function>) (visible: Set<string>) (root: Expr) : Expr option =
+    let calls = ref 0
+
+    let rec without (outer: Set<string>) (e: Expr) : Expr =
+        let taken = outer + set (bindersIn e)
+
+        let replace (inner: Expr) : Expr option =
+            match inner.Node with
+            | CallFunction(name, arguments) when conditions.ContainsKey name && calls.Value < MostCalls + 1 ->
+                calls.Value <- calls.Value + 1
+                Some(without taken (applied taken conditions[name] arguments inner))
+            | _ -> None
+
+        Rewrite.expr (Rewrite.replacing replace) e
+
+    Some(without visible root) |> Option.filter (fun _ -> calls.Value <= MostCalls)

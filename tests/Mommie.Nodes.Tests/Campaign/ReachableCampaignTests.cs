@@ -1,0 +1,53 @@
+using Mommie.Api;
+using Mommie.Testing.Random;
+using Xunit;
+
+namespace Mommie.Nodes.Tests.Campaign;
+
+/// <summary>The REACHABLEs of random programs, with and without reductions.</summary>
+public sealed class ReachableCampaignTests
+{
+    [Fact]
+    public void Reductions_keep_the_verdict_and_every_witness_replays()
+    {
+        var (first, size) = TestTier.Seeds ?? (1, TestTier.Size(25, 1_000));
+        var tally = new Tally();
+        var programs = Enumerable
+            .Range(first, 10 * size)
+            .Select(seed => (Seed: seed, Text: Programs.generate(seed)))
+            .Where(p => p.Text.Contains("REACHABLE") && !p.Text.Contains("PROPERTY"));
+        foreach (var (seed, text) in programs.Take(size))
+        {
+            ReachReport?[] both = [Search(text, []), Search(text, Verifier.Reductions)];
+            if (both.Any(r => r?.Diagnostic.Message.Contains("does not replay") == true))
+                tally.Find($"seed {seed}: a witness does not replay");
+            else if (both.Any(r => r is null or { Verdict: ReachVerdict.Undecided }))
+                tally.Count("violated or too large");
+            else if (both[0]!.Verdict != both[1]!.Verdict)
+                tally.Find($"seed {seed}: {both[0]!.Verdict} with reductions, {both[1]!.Verdict} without");
+            else
+                tally.Count($"{both[0]!.Verdict}");
+        }
+
+        tally.Conclude();
+        Assert.InRange(Math.Min(tally["Reached"], tally["Unreachable"]), size / 10, size);
+    }
+
+    private static ReachReport? Search(string text, IReadOnlyList<string> off) =>
+        Verifier
+            .Verify(
+                new("T.mommie", text),
+                [],
+                new()
+                {
+                    NoReduce = off,
+                    MaxStates = 2_000,
+                    Workers = 1,
+                    Advice = false,
+                },
+                new Progress<Api.Progress>(),
+                TestContext.Current.CancellationToken
+            )
+            .Models.SelectMany(m => m.Reachable)
+            .SingleOrDefault();
+}
