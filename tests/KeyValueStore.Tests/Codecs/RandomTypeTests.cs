@@ -115,9 +115,12 @@ public sealed class RandomTypeTests
     private static Assembly Compile(int seed)
     {
         var framework = Path.GetDirectoryName(typeof(object).Assembly.Location)!;
+
+        // Comparers of one name in two assemblies are ambiguous, and rightly refused.
+        var source = new RandomTypes(seed).Source(TypesPerAssembly).Replace("Descending<", $"Descending{seed}<");
         var compilation = CSharpCompilation.Create(
             $"RandomTypes{seed}",
-            [CSharpSyntaxTree.ParseText(new RandomTypes(seed).Source(TypesPerAssembly))],
+            [CSharpSyntaxTree.ParseText(source)],
             Directory.GetFiles(framework, "System.*.dll").Select(path => MetadataReference.CreateFromFile(path)),
             new(OutputKind.DynamicallyLinkedLibrary)
         );
