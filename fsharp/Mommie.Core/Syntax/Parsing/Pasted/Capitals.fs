@@ -11,7 +11,8 @@ let private mostRead = 4_000_000
 
 /// Words that are keywords by their place alone.
 let private byPlace =
-    "DEPLOYMENT MECHANISM TRUSTED KEY HELD BY TOKEN MADE CHECKED COVERS BOUND TO CHANNEL FREE DEPTH EVERY".Split(' ')
+    "DEPLOYMENT MECHANISM TRUSTED KEY HELD BY TOKEN MADE CHECKED COVERS BOUND TO CHANNEL FREE DEPTH EVERY REACHABLE"
+        .Split(' ')
 
 let private isMeant (word: string) =
     let upper = word.ToUpperInvariant()
