@@ -59,7 +59,7 @@ internal static class Expectations
         if (found.Verdict == ModelVerdict.Undecided)
             yield return new("MOM8103", $"MODEL {found.Name}: undecided: {found.Reason}");
         foreach (var missed in found.Reachable.Where(r => r.Witness is null))
-            yield return new("MOM8103", missed.Diagnostic.Message, Place: missed.Diagnostic.Span);
+            yield return new(missed.Diagnostic.Code, missed.Diagnostic.Message, Place: missed.Diagnostic.Span);
         if (actual.Violated != expected.Violated)
             yield return new(
                 "MOM8103",

@@ -534,6 +534,8 @@ internal sealed class GateRun(
                     program,
                     $"MODEL {model.Name} is undecided, which no manifest can expect: {model.Reason}"
                 );
+            foreach (var missed in observed.Report.Models.SelectMany(m => m.Reachable).Where(r => r.Witness is null))
+                Find(missed.Diagnostic.Code, program, missed.Diagnostic.Message, missed.Diagnostic.Span);
         }
 
         foreach (var (file, text) in generated)

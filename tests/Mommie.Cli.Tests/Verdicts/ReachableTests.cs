@@ -65,6 +65,25 @@ public sealed class ReachableTests
     }
 
     [Fact]
+    public void The_gate_neither_records_nor_passes_an_unreachable_one()
+    {
+        using var scratch = new Scratch();
+        var directory = Path.GetDirectoryName(scratch.Write("Counter.mommie", Counter + Three))!;
+        Assert.Equal(ExitCode.Refuted, Tool.Run("gate", directory, "--update").Code);
+        var run = Tool.Run("gate", directory);
+        Assert.Equal(ExitCode.Refuted, run.Code);
+        Assert.Contains("MOM4024", run.Output + run.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void In_lower_case_it_gets_one_error_that_names_the_cause()
+    {
+        var report = Verification.Verify(Counter + Two.Replace("REACHABLE", "reachable"));
+        var error = Assert.Single(report.Diagnostics, d => d.Severity == Severity.Error);
+        Assert.Equal("Write keywords in capitals.", error.Mend);
+    }
+
+    [Fact]
     public void CHECK_selects_it()
     {
         var report = Verification.Verify(Counter.Replace("AT MOST 2;", "AT MOST 2; CHECK Two;") + Two + Three);
