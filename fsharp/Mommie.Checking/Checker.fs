@@ -569,7 +569,7 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
                     @ (unmet |> List.map (Search.VacuityWarnings.describe model))
                     @ oversized started
                     @ (if verdict.IsHolds && not options.SafetyOnly then
-                           RetiredReads.find started e.Sample
+                           RetiredReads.find started e.Sample @ HiddenFaults.find started e.Sample
                        else
                            [])
                 )

@@ -20,7 +20,7 @@ open Mommie.Checking.Runs
 open Mommie.Checking.Runs.StepDiagnosis
 open Mommie.Checking.Runs.TraceDifference
 
-/// The MODEL without its bounds.
+/// The MODEL without its bounds. Running nodes filter duplicates.
 let private unbounded (model: Model) : Model =
     { model with
         Carriers = []
@@ -28,6 +28,7 @@ let private unbounded (model: Model) : Model =
         ExternFree = true
         Faulty = None
         Lies = []
+        MostDuplicates = None
     }
 
 // What the trace tells is not so: the reason.
@@ -473,6 +474,8 @@ type private Replayer(started: Started, recording: Recording) =
             | StepKind.Call -> Ok(arrive frontier s)
             | StepKind.Drop -> Ok(drop frontier s)
             | StepKind.Lie
+            | StepKind.Restart
+            | StepKind.Amnesia
             | StepKind.Crash ->
                 wrong "a trace of a real run has steps of the kinds init, deliver, call, drop and transition"
         with Wrong message ->
@@ -566,7 +569,7 @@ let replay
     (before: int -> Started -> State list -> unit)
     (claim: Started -> State -> string option)
     : Result<Result<string list, Refusal>, Diagnostic list> =
-    let plan = Plan.make Set.empty program (unbounded model)
+    let plan = Plan.make Set.empty { program with Restarts = [] } (unbounded model)
 
     if not plan.Problems.IsEmpty then
         Error plan.Problems

@@ -37,6 +37,8 @@ let private moves (machine: Step.Machine) (s: Trace.Step) : Firing.StepId list =
             && world.Instances[m.Instance].Plan.Transitions[m.Transition].Transition.Name = s.Transition
         | StepKind.Init, StepKind.Init
         | StepKind.Crash, StepKind.Crash
+        | StepKind.Restart, StepKind.Restart
+        | StepKind.Amnesia, StepKind.Amnesia
         | (StepKind.Deliver | StepKind.Call), StepKind.Deliver -> here ()
         | StepKind.Lie, StepKind.Lie -> true
         | _ -> false)
@@ -224,6 +226,8 @@ let private run (started: Started) placements (recording: Recording) : Outcome =
 
                             refused (at + 1) reason.Span reason.Message
                         | StepKind.Crash, _ -> refused (at + 1) span $"{s.Node} may not crash in this run"
+                        | (StepKind.Restart | StepKind.Amnesia), _ ->
+                            refused (at + 1) span $"FAULTS or RESTARTS AT MOST does not allow this restart of {s.Node}"
                         | StepKind.Init, _ -> refused (at + 1) span $"{s.Node} has no INIT, or has run it"
                         | _ -> refused (at + 1) span "the program has no such step here, or the reductions leave it out"
 

@@ -160,6 +160,13 @@ let private examine (report: Report) (oracles: Oracle list) (seed: int) (subject
     for pair in Coverage.pairsOf subject.Recorder subject.Program do
         report.Pairs.Add(pair, 1)
 
+/// MOMMIE_ONLY is a regular expression that the text of a compared program must match.
+let private isWanted: string -> bool =
+    match Environment.GetEnvironmentVariable "MOMMIE_ONLY" with
+    | null
+    | "" -> fun _ -> true
+    | pattern -> Text.RegularExpressions.Regex(pattern).IsMatch
+
 let private attempt (report: Report) (oracles: Oracle list) (seed: int) : unit =
     let crash (program: Program) : string option =
         match subjectOf program with
@@ -168,9 +175,12 @@ let private attempt (report: Report) (oracles: Oracle list) (seed: int) : unit =
 
     report.Programs.Add("generated", 1)
 
-    match Programs.typed (Programs.generate seed) with
-    | Error error -> report.Programs.Add("ill-typed: " + error.Split(' ')[0], 1)
-    | Ok program ->
+    let text = Programs.generate seed
+
+    match (if isWanted text then Some(Programs.typed text) else None) with
+    | None -> report.Programs.Add("unwanted", 1)
+    | Some(Error error) -> report.Programs.Add("ill-typed: " + error.Split(' ')[0], 1)
+    | Some(Ok program) ->
         match subjectOf program with
         | Ok(Some subject) -> examine report oracles seed subject
         | Ok None -> report.Programs.Add("too large", 1)

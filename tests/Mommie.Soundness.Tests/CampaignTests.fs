@@ -35,7 +35,11 @@ let private agree (oracles: Subject.Oracle list) (workers: int) (size: int) : un
     Campaign.print least report
 
     Expect.isEmpty (String.concat "\n" (Seq.truncate 3 report.Findings)) "disagreements"
-    Expect.isLessThan report.Programs["generated"] (10 + 2 * count) "most programs type-check and are small"
+
+    Expect.isLessThan
+        (report.Programs["generated"] - report.Programs["unwanted"])
+        (10 + 2 * count)
+        "most programs type-check and are small"
 
     if chosen.IsNone then
         Expect.isEmpty (Campaign.uncovered least report) "pairs that were evaluated too seldom"

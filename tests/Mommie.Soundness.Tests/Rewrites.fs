@@ -540,6 +540,8 @@ let all: Rewrite list =
                     Bounds = []
                     GlobalBounds = []
                 }))
+        rewrite 2 "no restarts" Effect.Narrower (fun p -> { p with Restarts = [] })
+        rewrite 2 "no duplicates" Effect.Narrower (onModel (fun m -> { m with MostDuplicates = None }))
         rewrite 1 "EXTERNs defined as TRUE" Effect.Narrower (defineExterns true)
         rewrite 1 "EXTERNs defined as FALSE" Effect.Narrower (defineExterns false)
     ]

@@ -31,6 +31,7 @@ let private declarations =
 let private members =
     [
         "VAR"
+        "STABLE"
         "GHOST"
         "INPUT"
         "OUTPUT"
@@ -82,6 +83,8 @@ let private keywordsOf (label: string) : string list =
             "LIES"
             "DEPTH"
             "TIMELY"
+            "RESTARTS"
+            "DUPLICATES"
         ]
     | "a type" -> [ "PRINCIPAL"; "SET"; "SEQ"; "OPTION"; "MAP" ]
     | "an expression" -> expressions

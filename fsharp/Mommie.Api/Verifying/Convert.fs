@@ -115,6 +115,8 @@ let private title (s: Trace.Step) =
     | Trace.StepKind.Call -> "is called: " + Trace.called s
     | Trace.StepKind.Drop -> "is called no more: " + s.Transition
     | Trace.StepKind.Crash -> "crashes"
+    | Trace.StepKind.Restart -> "restarts"
+    | Trace.StepKind.Amnesia -> "restarts with amnesia"
 
 let private step (s: Trace.Step) : TraceStep =
     {

@@ -98,6 +98,14 @@ type Verifier =
 
         report, Conclusion.withoutVerdicts result.Diagnostics, (request, result)
 
+    /// Keeps one copy of each warning about the program that several MODELs have given.
+    static let onceEach (found: Diagnostic list) : Diagnostic list =
+        let repeated, others =
+            found |> List.partition (fun d -> d.Code = "MOM4027" || d.Code = "MOM4028")
+
+        others
+        @ List.distinctBy (fun (d: Diagnostic) -> d.Span.StartLine, d.Message) repeated
+
     /// Properties that the program states and no MODEL checks: said aloud, or they would be taken for established.
     static let unchecked (program: Model.Tree.Program) (induction: InductionReport option) =
         let checkedByModels = program.Models |> List.collect _.Check |> Set.ofList
@@ -233,7 +241,7 @@ type Verifier =
 
                 let diagnostics =
                     input
-                    @ List.concat found
+                    @ onceEach (List.concat found)
                     @ firesOnce
                     @ List.concat remarks
                     @ proofRemarks

@@ -1,8 +1,8 @@
 /// How a state is cut into groups of components, so that a state becomes a short vector of numbers.
 ///
 /// What belongs to one principal (the components of its nodes, and what it has published) is one group: a firing changes the group of
-/// its node and, rarely, one that belongs to nobody. The other groups are what is chosen before the first step, who has crashed, and the
-/// answers of EXTERNs.
+/// its node and, rarely, one that belongs to nobody. The other groups are what is chosen before the first step, who has crashed, the
+/// answers of EXTERNs, and the counts of restarts and duplicates.
 module internal Mommie.Checking.Encoding.Layout
 
 open Mommie.Core.Semantics
@@ -73,6 +73,8 @@ type Layout(world: World) =
                 yield [| Place.crashed |]
             if plan.Oracle then
                 yield [| Place.oracle |]
+            if not world.Counters.Named.IsEmpty then
+                yield world.Counters.Named |> List.map snd |> Array.ofList
         |]
 
     let groups =

@@ -29,14 +29,29 @@ let private location (world: World) (record: string) (step: Live.Duty) : string 
 
     $"""{name} (line {String.concat " or " (List.distinct lines)})"""
 
-/// The last step of the way that makes the condition true.
-let private cause (graph: Graph) (lasso: Cycles.Lasso) (condition: State -> bool) : Live.Duty option =
+/// The last step of the way that makes the condition true, in words. Of the steps that are never due, a restart or a duplicate can.
+let private cause
+    (world: World)
+    (record: string)
+    (graph: Graph)
+    (lasso: Cycles.Lasso)
+    (condition: State -> bool)
+    : string option =
     let sources = lasso.Start :: (lasso.Way |> List.map _.To)
+    let restarts = world.Counters.Restarts
 
     Seq.zip sources lasso.Way
     |> Seq.tryFindBack (fun (source, hop) -> not (condition graph.States[source]) && condition graph.States[hop.To])
-    |> Option.filter (fun (_, hop) -> hop.Does >= 0)
-    |> Option.map (fun (_, hop) -> graph.Duties[hop.Does])
+    |> Option.map (fun (source, hop) ->
+        if hop.Does >= 0 then
+            "RETIRE in " + location world record graph.Duties[hop.Does]
+        elif
+            restarts >= 0
+            && graph.States[source].[restarts].Number < graph.States[hop.To].[restarts].Number
+        then
+            "restart"
+        else
+            "RETIRE in a duplicate firing")
 
 /// A sentence on the first of the statements that the node neither holds nor will get, because it or the issuer has retired it.
 let explain
@@ -65,8 +80,8 @@ let explain
                             Retiring.hasRetired world at u.Record principal s
 
                         if isRetired state then
-                            for step in Option.toList (cause graph lasso isRetired) do
+                            for step in Option.toList (cause world u.Record graph lasso isRetired) do
                                 $"{Show.value world.Program u.Value} of {u.Issuer.Text} need not arrive after "
-                                + $"{principal.Text}'s RETIRE in {location world u.Record step}"
+                                + $"{principal.Text}'s {step}"
     }
     |> Seq.tryHead

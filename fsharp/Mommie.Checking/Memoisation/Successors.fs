@@ -318,11 +318,24 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
     let caches: LocalCache<Successors>[] =
         shared.ByFamily |> Array.map (fun cache -> LocalCache(cache, store.NewReads))
 
-    // A crash writes the crashed set, so its successor depends on all of that group.
-    let crashed: Sequence =
-        match layout.GroupOf Place.crashed with
-        | -1 -> null
-        | group -> store.Sequences.Of(List [ store.Whole group ])
+    // A move may write a group that belongs to no principal. Its successor then depends on all of that group.
+    let sharedWrites: Sequence[] =
+        let world = layout.World
+        let counters = world.Counters.Named |> List.map snd
+
+        shared.Moves
+        |> Array.map (fun move ->
+            let places =
+                match move.Kind with
+                | Trace.StepKind.Crash -> [ Place.crashed ]
+                | Trace.StepKind.Restart
+                | Trace.StepKind.Amnesia -> counters
+                | Trace.StepKind.Transition when world.Counters.Duplicates >= 0 -> counters
+                | _ -> []
+
+            match places |> List.map layout.GroupOf |> List.distinct with
+            | [] -> null
+            | groups -> store.Sequences.Of(List(List.map store.Whole groups)))
 
     // The parts of a family that lead anywhere.
     let parts = List<Successors>()
@@ -335,8 +348,8 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
             let struct (found, reads) = outcomes move vector
             caches[family].Note reads
 
-            if shared.Moves[move].Kind = Trace.StepKind.Crash then
-                caches[family].Note crashed
+            if not (isNull sharedWrites[move]) then
+                caches[family].Note sharedWrites[move]
 
             let found = resolved move found vector
 

@@ -23,6 +23,7 @@ let private possible (world: World) =
     && plan.Reductions.Contains Deliver
     && plan.Reductions.Contains Lies
     && not plan.Crashes
+    && not (sharesCounters plan)
     && not plan.Oracle
     && world.Model.GlobalBounds.IsEmpty
 

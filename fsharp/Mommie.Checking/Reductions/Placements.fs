@@ -193,6 +193,7 @@ let choose (started: Started) (all: (Value * Value) list) : Choice option =
         && plan.Reductions.Contains Deliver
         && plan.Reductions.Contains Lies
         && not plan.Crashes
+        && not (sharesCounters plan)
         && world.Model.GlobalBounds.IsEmpty
         && asked |> List.forall _.IsSome
         && not (

@@ -126,14 +126,15 @@ let changes (world: World) (before: State) (after: State) : Change list =
                 yield! change i.Known[k] ("known " + r) (Data.held world.Program)
                 yield! cited world before after i.Principal r
 
-        if not (Value.Same(before[Place.crashed], after[Place.crashed])) then
-            yield
-                {
-                    Node = ""
-                    Name = "crashed"
-                    Before = data world before[Place.crashed]
-                    After = data world after[Place.crashed]
-                }
+        for name, place in ("crashed", Place.crashed) :: world.Counters.Named do
+            if not (Value.Same(before[place], after[place])) then
+                yield
+                    {
+                        Node = ""
+                        Name = name
+                        Before = data world before[place]
+                        After = data world after[place]
+                    }
     ]
 
 let private newStatements (world: World) (before: State) (after: State) =
@@ -153,6 +154,8 @@ let runsABody (kind: StepKind) =
     | StepKind.Init -> true
     | StepKind.Lie
     | StepKind.Crash
+    | StepKind.Restart
+    | StepKind.Amnesia
     | StepKind.Deliver
     | StepKind.Call
     | StepKind.Drop -> false
@@ -172,6 +175,8 @@ let step (world: World) (number: int) (id: StepId) (details: Details) (before: S
         match id.Kind with
         | StepKind.Lie -> world.Principals[id.Instance].Text, "", Span.none
         | StepKind.Crash
+        | StepKind.Restart
+        | StepKind.Amnesia
         | StepKind.Deliver -> world.Instances[id.Instance].Principal.Text, "", Span.none
         | StepKind.Init ->
             let i = world.Instances[id.Instance]

@@ -338,6 +338,8 @@ type Synthesiser(program: Program) =
                     InputsOf = []
                     Longest = None
                     Deepest = None
+                    MostRestarts = if program.Restarts.IsEmpty then None else Some(integer 3L)
+                    MostDuplicates = None
                     Bounds = []
                     GlobalBounds = []
                     Lies = []
@@ -379,8 +381,11 @@ type Synthesiser(program: Program) =
                     ExternFree = number % 2 = 1
                 }))
 
-    /// The written MODELs that satisfy the ASSUMEs and the standing assumptions of a proof.
-    member val Written: Model list = program.Models |> List.filter (fun m -> conflicts m = Some 0)
+    /// The written MODELs that satisfy the ASSUMEs and the standing assumptions of a proof, which include that there are no duplicates.
+    member val Written: Model list =
+        program.Models
+        |> List.filter (fun m -> conflicts m = Some 0)
+        |> List.map (fun m -> { m with MostDuplicates = None })
 
     /// `Written`, with every placement of faults, several calls of each input, and no BOUND.
     member this.Widened: Model list =

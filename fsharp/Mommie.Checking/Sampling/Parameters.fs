@@ -74,7 +74,9 @@ let private premises (program: Program) : Expr list =
         typed TBool (Binary(BinaryOp.GreaterEqual, e, integer least))
 
     (program.Assumptions |> List.collect Walk.conjuncts)
-    @ (program.Faults |> List.choose _.AtMost |> List.map (atLeast 0L))
+    @ (program.Faults @ program.Restarts
+       |> List.choose _.AtMost
+       |> List.map (atLeast 0L))
     @ (quorums program
        |> List.map snd
        |> List.filter isConstant

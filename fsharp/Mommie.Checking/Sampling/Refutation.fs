@@ -70,6 +70,8 @@ let private isArtefact (model: Model) (span: Span) (cause: ErrorKind option) : b
 let refutes (model: Model) (result: ModelResult) : Goal option =
     match result.Violation with
     | Some v when v.Kind = ViolationKind.Temporal -> None
+    // A proof assumes that there are none. A failing step does not show whether it is one.
+    | Some _ when Restarts.allowsDuplicates model -> None
     | Some v when v.Kind = ViolationKind.Evaluation && isArtefact model v.Span v.Cause -> None
     | Some v when v.Trace.Steps |> List.exists _.Fails -> Some Goal.NoErrors
     | Some v -> Some(Goal.Invariant v.Property)

@@ -236,6 +236,8 @@ type Walker private (started: Started, placements: (Value * Value) list, seed: i
                 match move.Kind with
                 | Trace.StepKind.Transition -> ofTransition[transitionOf[index]]
                 | Trace.StepKind.Crash -> 8
+                | Trace.StepKind.Restart
+                | Trace.StepKind.Amnesia -> 32
                 | Trace.StepKind.Deliver -> 2048
                 | _ -> 512
 

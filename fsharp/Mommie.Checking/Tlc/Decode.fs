@@ -205,6 +205,15 @@ type Decoder(world: World, emitted: Emit.ModelEmission) =
         if world.EarlyAt >= 0 then
             s[world.EarlyAt] <- decode TInt (find "early")
 
+        for key, place in world.Counters.Named do
+            s[place] <-
+                decode
+                    (if template[place].Kind = Kind.Set then
+                         TSet TPrincipal
+                     else
+                         TInt)
+                    (find key)
+
         let answers =
             program.Externs
             |> List.collect (fun x ->

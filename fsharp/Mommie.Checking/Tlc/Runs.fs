@@ -34,6 +34,8 @@ let private actions (emitted: Emit.ModelEmission) =
             for t in n.Node.Transitions do
                 yield e.Names.Global(Key.transition role t.Name, t.Name), (Trace.StepKind.Transition, role, t.Name)
         yield e.Names.Global("crash action", "Crash"), (Trace.StepKind.Crash, "", "")
+        yield e.Names.Global("Restart action", "Restart"), (Trace.StepKind.Restart, "", "")
+        yield e.Names.Global("Amnesia action", "Amnesia"), (Trace.StepKind.Amnesia, "", "")
     ]
     |> Map.ofList
 

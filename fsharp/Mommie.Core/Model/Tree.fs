@@ -276,6 +276,8 @@ type Variable =
         Type: Type
         Initial: Expr
         Ghost: bool
+        /// a restart keeps it
+        Stable: bool
         Doc: string list
         Span: Span
     }
@@ -437,6 +439,10 @@ type Model =
         Longest: Expr option
         /// how many records of one type stand inside another of that type at most, in what liars, inputs and EXTERNs say
         Deepest: Expr option
+        /// the restarts of one run; default 1
+        MostRestarts: Expr option
+        /// how often, in one run, an instance with a WHEN may fire again; default 0
+        MostDuplicates: Expr option
         /// by node role: conditions that read its variables bare (at each honest node)
         Bounds: (string * Expr) list
         /// conditions of BOUND that read no bare variable
@@ -460,7 +466,10 @@ type Program =
         Roles: Role list
         Constants: Constant list
         Assumptions: Expr list
+        /// the BYZANTINE and CRASH clauses
         Faults: Fault list
+        /// The RESTART and AMNESIA clauses. A node that restarts is not faulty.
+        Restarts: Fault list
         OpaqueTypes: string list
         Enums: Enum list
         Externs: Extern list

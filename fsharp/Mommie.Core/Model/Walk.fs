@@ -338,7 +338,7 @@ let node (v: Visitor) (n: Node) : unit =
 /// Visits everything in a program but its MODELs.
 let program (v: Visitor) (p: Program) : unit =
     List.iter (expr v) p.Assumptions
-    p.Faults |> List.choose _.AtMost |> List.iter (expr v)
+    p.Faults @ p.Restarts |> List.choose _.AtMost |> List.iter (expr v)
     p.Functions |> List.iter (_.Body >> expr v)
     List.iter (node v) p.Nodes
     p.Properties |> List.iter (_.Formula >> expr v)
@@ -346,7 +346,16 @@ let program (v: Visitor) (p: Program) : unit =
 /// Visits everything in a MODEL.
 let model (v: Visitor) (m: Model) : unit =
     List.map snd m.Constants
-    @ List.choose id [ m.Faulty; Some m.Ints; m.Longest; m.Deepest ]
+    @ List.choose
+        id
+        [
+            m.Faulty
+            Some m.Ints
+            m.Longest
+            m.Deepest
+            m.MostRestarts
+            m.MostDuplicates
+        ]
     @ (m.Inputs |> List.map (fun (_, _, most) -> most))
     @ (m.InputsOf |> List.collect (fun (_, only, most) -> [ only; most ]))
     @ List.map snd m.Bounds

@@ -122,10 +122,8 @@ let keywords: string[] = Tokens.keywords
 
 /// Words of a program that are not reserved: they are keywords wherever they do not name something.
 let contextualWords: Set<string> =
-    Spelling.contextualBuiltins.Keys
-    |> Set.ofSeq
-    |> Set.add "EVERY"
-    |> Set.add "REACHABLE"
+    set Spelling.contextualBuiltins.Keys
+    + set ("EVERY REACHABLE STABLE RESTART AMNESIA RESTARTS DUPLICATES".Split ' ')
 
 /// Whether a text could be a name of a program.
 let isName (text: string) =

@@ -8,7 +8,7 @@ open Mommie.Core.Syntax.Tree
 
 let private undocumentedMember (m: Member) : Member =
     match m with
-    | Variable(ghost, t, name, initial, _, span) -> Variable(ghost, t, name, initial, [], span)
+    | Variable(kind, t, name, initial, _, span) -> Variable(kind, t, name, initial, [], span)
     | Input(name, ps, _, span) -> Input(name, ps, [], span)
     | Output(name, ps, _, span) -> Output(name, ps, [], span)
     | Init _ -> m

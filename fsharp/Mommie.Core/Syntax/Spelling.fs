@@ -1,5 +1,5 @@
 /// The spelling and precedence of operators and built-in functions, for everything that prints an expression.
-module internal Mommie.Core.Syntax.Spelling
+module Mommie.Core.Syntax.Spelling
 
 open Mommie.Core.Syntax.Tree
 
@@ -93,3 +93,18 @@ let contextualBuiltins: Map<string, Builtin> =
     [ Builtin.Concat; Builtin.Slice; Builtin.Get; Builtin.Sum ]
     |> List.map (fun b -> builtinName b, b)
     |> Map.ofList
+
+/// The keyword of a FAULTS clause.
+let faultName (kind: FaultKind) : string =
+    match kind with
+    | FaultKind.Byzantine -> "BYZANTINE"
+    | FaultKind.Crash -> "CRASH"
+    | FaultKind.Restart -> "RESTART"
+    | FaultKind.Amnesia -> "AMNESIA"
+
+/// The keywords that declare a variable.
+let variableName (kind: VariableKind) : string =
+    match kind with
+    | VariableKind.Volatile -> "VAR"
+    | VariableKind.Stable -> "STABLE VAR"
+    | VariableKind.Ghost -> "GHOST VAR"

@@ -365,10 +365,18 @@ type Function =
         Span: Span
     }
 
+/// The word before VAR.
+[<RequireQualifiedAccess>]
+type VariableKind =
+    /// none: a restart resets the variable
+    | Volatile
+    | Stable
+    | Ghost
+
 /// A member of a NODE.
 type Member =
-    /// `VAR T x <- e;`, `GHOST VAR T x <- e;`
-    | Variable of ghost: bool * TypeExpr * Name * Expr * doc: string list * Span
+    /// `VAR T x <- e;`, `STABLE VAR T x <- e;`, `GHOST VAR T x <- e;`
+    | Variable of VariableKind * TypeExpr * Name * Expr * doc: string list * Span
     /// `INPUT f(args);`
     | Input of Name * Parameter list * doc: string list * Span
     /// `OUTPUT f(args);`
@@ -396,6 +404,9 @@ type NodeDeclaration =
 type FaultKind =
     | Byzantine
     | Crash
+    | Restart
+    /// a restart that loses the STABLE variables too
+    | Amnesia
 
 /// `R BYZANTINE AT MOST f;`
 type Fault =
@@ -430,6 +441,10 @@ type ModelItem =
     | InputAtMost of Name * Expr * only: Expr option
     /// `SEQ AT MOST n;`
     | SeqAtMost of Expr * Span
+    /// `RESTARTS AT MOST n;`
+    | RestartsAtMost of Expr * Span
+    /// `DUPLICATES AT MOST n;`
+    | DuplicatesAtMost of Expr * Span
     /// `DEPTH n;`
     | Depth of Expr * Span
     /// `INT a .. b;`

@@ -41,14 +41,14 @@ type Emitted =
         Remarks: Diagnostic list
     }
 
-/// How long sequences are, and how deep records stand inside themselves, in what liars and inputs say.
+/// The MODEL's numbers that a module has as literals: SEQ, DEPTH, RESTARTS and DUPLICATES.
 let private limits (plan: Plan.Plan) =
     try
         match Start.start plan with
-        | Ok started -> started.World.Longest, started.World.Deepest
-        | Error _ -> 1, 1
+        | Ok { World = world } -> world.Longest, world.Deepest, world.MostRestarts, world.MostDuplicates
+        | Error _ -> 1, 1, 1L, 0L
     with World.TooLarge _ ->
-        1, 1
+        1, 1, 1L, 0L
 
 /// What decides whether two MODELs can share a module: their states have the same components, and the same things are constants.
 let private shape (plan: Plan.Plan) =
@@ -66,6 +66,8 @@ let private shape (plan: Plan.Plan) =
 
     plan.LeftOut,
     plan.Crashes,
+    plan.Program.Restarts.IsEmpty,
+    Restarts.allowsDuplicates plan.Model,
     (plan.Model.Timely |> Option.filter (fun _ -> plan.Live.IsSome)),
     (plan.Live |> Option.map _.Retire),
     plan.Externs,
@@ -170,7 +172,7 @@ let emit (program: Program) (models: string list) (sourceFile: string) : Result<
         let emission (plan: Plan.Plan) name =
             let names = Names()
             names.Global("module", name) |> ignore
-            let longest, deepest = limits plan
+            let longest, deepest, restarts, duplicates = limits plan
 
             {
                 Plan = plan
@@ -180,6 +182,8 @@ let emit (program: Program) (models: string list) (sourceFile: string) : Result<
                 FaultyChosen = faultyChosen
                 Longest = longest
                 Deepest = deepest
+                MostRestarts = restarts
+                MostDuplicates = duplicates
                 Demands = HashSet<string>()
                 Candidates = List<Mommie.Core.Tla.Tree.Definition>()
                 Changing = HashSet<string>()

@@ -247,7 +247,8 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
             | S.Assume(e, _) -> Some(expectAs ctx (infer ctx) (constantScope "an ASSUME") TBool " for ASSUME" e)
             | _ -> None)
 
-    let faults = faults ctx p
+    let restarts, faults =
+        faults ctx p |> List.partition (fun f -> f.Kind.IsRestart || f.Kind.IsAmnesia)
 
     let byzantine =
         faults
@@ -286,6 +287,7 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
         Constants = constants
         Assumptions = assumptions
         Faults = faults
+        Restarts = restarts
         OpaqueTypes = opaque
         Enums = enums
         Externs = externs
@@ -323,6 +325,10 @@ let private checkWith (reporter: Reporter) (p: S.Program) =
     let symbols, nodes = Declarations.symbols reporter p
     let ctx = context symbols reporter
     let typed = program ctx p nodes
+
+    if not (Seq.exists Diagnostic.isError ctx.Diagnostics) then
+        List.iter (report ctx) (Durability.warnings typed)
+
     let diagnostics = tidy ctx.Diagnostics
 
     (if List.exists Diagnostic.isError diagnostics then

@@ -145,6 +145,10 @@ type Reporter
                          |> List.choose _.Premise
                          |> List.filter (fun premise -> List.contains premise needs))
                         @ IntegerLimits.premisesOf program claim
+                        @ [
+                            if List.exists Mommie.Core.Model.Restarts.allowsDuplicates program.Models then
+                                { Text = "no duplicates"; Span = None }
+                        ]
                     Script = script
                     ImpossibleSteps = impossibleSteps.Value
                 }

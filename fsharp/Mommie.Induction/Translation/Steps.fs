@@ -250,6 +250,47 @@ let ofInit (top: Env) (node: Node) (body: Statement list) : Step =
         Log = top.Log
     }
 
+/// A restart of a member of the clause's role. The clause's AT MOST is ignored, which only adds runs.
+let ofRestart (top: Env) (node: Node) (clause: Fault) : Step =
+    let program = top.Program
+    let me = Var("me", Sort.Principal)
+
+    let env =
+        atNode top node me true |> assuming (inRole program clause.Role (variable me))
+
+    let reset (values: Map<string, Value>) (declared: Variable) : Map<string, Value> =
+        values.Add(declared.Name, coerce (sortOf program declared.Type) (Expressions.translate env declared.Initial))
+
+    let final =
+        node.Variables
+        |> List.filter (Restarts.resets clause.Kind)
+        |> List.fold reset env.Variables
+
+    let emptied =
+        [
+            if node.Init.IsSome then
+                startedSymbol program node.Role
+            yield! List.choose (firedSymbol program node) node.Transitions
+        ]
+
+    let subset = if clause.Role = node.Role then "" else "_" + clause.Role
+
+    {
+        Name = Some $"{node.Role}.{Mommie.Core.Syntax.Spelling.faultName clause.Kind}{subset}"
+        Span = clause.Span
+        Parameters = [ me ]
+        Guard = conj env.Path
+        Evidence = yes
+        Updates =
+            variableUpdates env node final
+            @ [
+                for symbol in emptied ->
+                    update symbol (fun old arguments -> conj [ old; neg (equal arguments.Head env.Me) ])
+            ]
+        Bindings = []
+        Log = top.Log
+    }
+
 let private initialVariables (top: Env) (node: Node) : (Symbol * Update) list =
     let me = Var("me", Sort.Principal)
     let isNode = runsNode top.Program node.Role (variable me)

@@ -124,6 +124,7 @@ let systemOf (program: Program) : TransitionSystem =
                     for node in program.Nodes do
                         for body in Option.toList node.Init -> Steps.ofInit (fresh ()) node body
                         for transition in node.Transitions -> Steps.ofTransition (fresh ()) node transition
+                        for clause in Restarts.clausesFor program node.Role -> Steps.ofRestart (fresh ()) node clause
                 ]
             Invariants =
                 [

@@ -421,12 +421,14 @@ let private member': Gen<Member> =
         [
             2,
             gen {
-                let! ghost = flag
+                let! kind =
+                    elements [ VariableKind.Volatile; VariableKind.Stable; VariableKind.Ghost ]
+
                 let! t = typeExpr 2
                 let! n = name
                 let! e = expr 2
                 let! doc = doc
-                return Variable(ghost, t, n, e, doc, at)
+                return Variable(kind, t, n, e, doc, at)
             }
             1, Gen.map3 (fun n ps doc -> Input(n, ps, doc, at)) name parameters doc
             1, Gen.map3 (fun n ps doc -> Output(n, ps, doc, at)) name parameters doc
@@ -454,7 +456,7 @@ let private fault: Gen<Fault> =
             }
             : Fault))
         name
-        (elements [ FaultKind.Byzantine; FaultKind.Crash ])
+        (elements [ FaultKind.Byzantine; FaultKind.Crash; FaultKind.Restart; FaultKind.Amnesia ])
         (optional (expr 2))
 
 let private modelItem: Gen<ModelItem> =
@@ -465,6 +467,8 @@ let private modelItem: Gen<ModelItem> =
             expr 2 |> Gen.map (fun e -> Faulty(e, at))
             Gen.map3 (fun n e only -> InputAtMost(n, e, only)) name (expr 1) (optional (expr 1))
             expr 1 |> Gen.map (fun e -> SeqAtMost(e, at))
+            expr 1 |> Gen.map (fun e -> RestartsAtMost(e, at))
+            expr 1 |> Gen.map (fun e -> DuplicatesAtMost(e, at))
             expr 1 |> Gen.map (fun e -> Depth(e, at))
             expr 2 |> Gen.map (fun e -> IntRange(e, at))
             Gen.constant (ExternFree at)

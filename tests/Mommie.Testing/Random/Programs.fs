@@ -375,6 +375,7 @@ let generate (seed: int) : string =
             Properties.reachable scope
     ]
     |> String.concat "\n"
+    |> Disruptions.add seed schema
 
 /// The typed program of a text, or its first error.
 let typed (text: string) : Result<Tree.Program, string> =

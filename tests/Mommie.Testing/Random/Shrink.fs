@@ -102,6 +102,8 @@ let private simplerModels (m: Model) : Model list =
         { m with GlobalBounds = [] }
         { m with Lies = [] }
         { m with Timely = None }
+        { m with MostRestarts = None }
+        { m with MostDuplicates = None }
         { m with Faulty = None }
         { m with Inputs = [] }
         for externs in omissions m.Externs do
@@ -128,6 +130,7 @@ let private simplerDeclarations (p: Program) : Program seq =
         for reachables in omissions p.Reachables -> { p with Reachables = reachables }
         for assumptions in omissions p.Assumptions -> { p with Assumptions = assumptions }
         for faults in omissions p.Faults -> { p with Faults = faults }
+        for restarts in omissions p.Restarts -> { p with Restarts = restarts }
         for m in List.collect simplerModels p.Models -> { p with Models = [ m ] }
         for nodes in omissions p.Nodes -> { p with Nodes = nodes }
         for functions in omissions p.Functions -> { p with Functions = functions }

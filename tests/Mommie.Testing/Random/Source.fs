@@ -106,8 +106,12 @@ let private node (program: Program) (extracts: bool) (n: Node) : string list =
     [
         yield $"NODE {n.Role} IN {setOf program n.Role} {{"
         for v in n.Variables do
-            let ghost = if v.Ghost then "GHOST " else ""
-            yield $"  {ghost}VAR {Types.show v.Type} {v.Name} <- {Show.expr program v.Initial};"
+            let kind =
+                if v.Ghost then "GHOST "
+                elif v.Stable then "STABLE "
+                else ""
+
+            yield $"  {kind}VAR {Types.show v.Type} {v.Name} <- {Show.expr program v.Initial};"
         for port in n.Inputs -> $"  INPUT {signature port.Name port.Parameters};"
         for port in n.Outputs -> $"  OUTPUT {signature port.Name port.Parameters};"
         for f in n.Functions -> "  " + func program f
@@ -139,6 +143,8 @@ let private model (program: Program) (m: Model) : string =
         for _, input, e in List.distinctBy (fun (_, input, _) -> input) m.Inputs -> $"INPUT {input} AT MOST {show e};"
         for input, only, e in m.InputsOf -> $"INPUT {input} AT MOST {show e} FOR {show only};"
         for e in Option.toList m.Longest -> $"SEQ AT MOST {show e};"
+        for e in Option.toList m.MostRestarts -> $"RESTARTS AT MOST {show e};"
+        for e in Option.toList m.MostDuplicates -> $"DUPLICATES AT MOST {show e};"
         for e in Option.toList m.Deepest -> $"DEPTH {show e};"
         for e in List.distinct (List.map snd m.Bounds) @ m.GlobalBounds -> $"BOUND {show e};"
         for l in m.Lies do
@@ -167,7 +173,7 @@ let private externOf (e: Extern) : string =
 
 let private fault (program: Program) (f: Fault) : string =
     let most = f.AtMost |> Option.fold (fun _ e -> " AT MOST " + Show.expr program e) ""
-    $"""{setOf program f.Role} {(if f.Kind.IsByzantine then "BYZANTINE" else "CRASH")}{most};"""
+    $"""{setOf program f.Role} {Mommie.Core.Syntax.Spelling.faultName f.Kind}{most};"""
 
 let private write (extracts: bool) (program: Program) : string =
     [
@@ -176,8 +182,11 @@ let private write (extracts: bool) (program: Program) : string =
             yield $"""ROLE {r.Name} {r.Set}{r.Parent |> Option.fold (fun _ p -> " SUBSET OF " + setOf program p) ""};"""
         for c in program.Constants -> $"CONST {Types.show c.Type} {c.Name};"
         for e in program.Assumptions -> $"ASSUME {Show.expr program e};"
-        if not program.Faults.IsEmpty then
-            yield $"""FAULTS {{ {program.Faults |> List.map (fault program) |> String.concat " "} }}"""
+        if not (program.Faults @ program.Restarts).IsEmpty then
+            yield
+                $"""FAULTS {{ {program.Faults @ program.Restarts
+                               |> List.map (fault program)
+                               |> String.concat " "} }}"""
         for name in program.OpaqueTypes -> $"TYPE {name};"
         for e in program.Enums -> $"ENUM {e.Name} {{ {commas e.Members} }}"
         for name in program.Durations -> $"DURATION {name};"

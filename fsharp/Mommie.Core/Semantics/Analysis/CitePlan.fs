@@ -166,6 +166,9 @@ let make (program: Program) (retire: RetirePlan) (isChosen: string -> bool) (all
                 [
                     for site in approximated do
                         $"that a cited {site.Record} is promised (its CITING {(obstacleOf site).Value})"
+                    for role, record in retire.Dropping + retire.Shelving do
+                        if revocable.Contains record && Restarts.mayRestart program role then
+                            $"that a restart renews the citations of a {record} that its node had retired"
                     for record in uncitedLies do
                         $"that a cited lie of type {record} is promised (an auditor slot of the type is not constant)"
                 ]

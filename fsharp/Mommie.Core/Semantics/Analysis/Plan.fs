@@ -94,11 +94,13 @@ type TransitionPlan =
 type NodePlan =
     {
         Node: Node
+        /// some of its principals may restart
+        MayRestart: bool
         /// the component `started` is present: the NODE has an INIT
         Started: bool
         /// the component `history` is present: the NODE calls a stateful EXTERN, or one that RESTORES, that the MODEL does not define
         History: bool
-        /// The EXTERNs whose calls are kept in the component `answered`, for RESTORES takes them out of the history and liars go on
+        /// The EXTERNs whose calls are kept in the component `answered`, for RESTORES or a restart takes them out of the history and liars go on
         /// naming what they returned. Empty: the component is absent.
         Answered: Set<string>
         /// the inputs that some transition reacts to, with the component `calls`, in source order
@@ -194,6 +196,16 @@ type Plan =
 /// The plan of the node of a role type.
 let nodeOf (plan: Plan) role =
     plan.Nodes |> List.find (fun n -> n.Node.Role = role)
+
+/// Whether DUPLICATES lets an instance of the transition fire again. Without `fired`, that is impossible or changes nothing.
+let mayDuplicate (plan: Plan) (t: TransitionPlan) : bool =
+    Restarts.allowsDuplicates plan.Model
+    && t.Memory.IsKept
+    && not t.Transition.When.IsEmpty
+
+/// Whether the state has counters that several nodes change. The reductions that need independent nodes are then off.
+let sharesCounters (plan: Plan) : bool =
+    not plan.Program.Restarts.IsEmpty || Restarts.allowsDuplicates plan.Model
 
 let private calls (n: Node) =
     Walk.nodeStatements n
@@ -394,6 +406,7 @@ let private nodePlan
 
     {
         Node = node
+        MayRestart = Restarts.mayRestart program node.Role
         Started = node.Init.IsSome
         History =
             calls node
@@ -430,6 +443,14 @@ let private times (e: Expr) =
     | IntLiteral 2L -> "called twice at most"
     | IntLiteral n -> $"called {n} times at most"
     | _ -> "called as often as its AT MOST says"
+
+let private perRun (program: Program) (noun: string) (most: Expr option) (item: string) : Limit =
+    let count = most |> Option.fold (fun _ e -> Show.expr program e) "1"
+
+    {
+        Text = $"""a run has at most {count} {noun}{(if count = "1" then "" else "s")}"""
+        Widen = item
+    }
 
 let private limits (program: Program) (model: Model) byzantine looked (chosen: Extern list) : Limit list =
     let lies =
@@ -475,6 +496,10 @@ let private limits (program: Program) (model: Model) byzantine looked (chosen: E
                     Text = $"{input} is {times most} at each node{others}"
                     Widen = $"INPUT {input} AT MOST n;"
                 }
+        if not program.Restarts.IsEmpty then
+            perRun program "restart" model.MostRestarts "RESTARTS AT MOST n;"
+        if Restarts.allowsDuplicates model then
+            perRun program "duplicate" model.MostDuplicates "DUPLICATES AT MOST n;"
     ]
 
 let private bounds (model: Model) byzantine adversarial junk =
@@ -592,6 +617,7 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
             else
                 IssuerSets.inProperty written p)
 
+    let program = Restarts.inModel model program
     let definitions = model.Externs |> List.map (fun d -> d.Name, d) |> Map.ofList
 
     let isDefined f = definitions.ContainsKey f
@@ -719,7 +745,10 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
             |> Set.ofList
 
     let remembering (n: NodePlan) =
-        if calls n.Node |> Set.exists (fun f -> answers[f] = Restores) then
+        if
+            n.MayRestart && n.History
+            || calls n.Node |> Set.exists (fun f -> answers[f] = Restores)
+        then
             { n with Answered = remembered }
         else
             n
@@ -758,7 +787,15 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
             bounds model byzantine externs junk
             @ SkippedChecks.describe written
             @ describe leftOut
-        Limits = limits program model byzantine looked (answeredBy Choice)
+        Limits =
+            limits
+                { program with
+                    Restarts = written.Restarts
+                }
+                model
+                byzantine
+                looked
+                (answeredBy Choice)
         Problems =
             (nodes |> List.collect (fun (_, _, p) -> p))
             @ tooWide program byzantine looked

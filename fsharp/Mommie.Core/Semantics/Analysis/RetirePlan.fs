@@ -9,7 +9,7 @@ open Mommie.Core.Model.Tree
 /// How a temporal property's machine treats the RETIREs of a program.
 type RetirePlan =
     {
-        /// (role, record type): these RETIREs change the state
+        /// (role, record type): these RETIREs change the state. A restart retires all that its node has published.
         Effective: Set<string * string>
         /// those of them that also drop received statements: the node reads the type, and only positively
         Dropping: Set<string * string>
@@ -205,6 +205,13 @@ let private isPublishedPeriodically (program: Program) (record: string) : bool =
     |> List.collect _.Transitions
     |> List.exists (fun t -> isPeriodic t && publishes record (Walk.statements t.Body))
 
+let private endedByRestart (program: Program) : (Node * string) list =
+    [
+        for node in program.Nodes do
+            if Restarts.mayRestart program node.Role then
+                for p in RetireCheck.publishes node -> node, p.RecordType
+    ]
+
 /// Classifies the RETIREs of a program. `isChosen`: the EXTERN's results are chosen.
 let make (program: Program) (model: Model) (isChosen: string -> bool) : RetirePlan =
     let relevant =
@@ -242,7 +249,11 @@ let make (program: Program) (model: Model) (isChosen: string -> bool) : RetirePl
         set [ for node, record in sites -> node.Role, record ]
 
     {
-        Effective = byRole effective
+        Effective =
+            byRole (
+                effective
+                @ List.filter (snd >> unpromised.Contains >> not) (endedByRestart program)
+            )
         Dropping = byRole dropping
         Shelving = byRole shelving
         Strict = Map.ofList strict

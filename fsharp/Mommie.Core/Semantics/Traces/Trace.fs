@@ -62,6 +62,10 @@ type StepKind =
     | Drop
     /// a crash
     | Crash
+    /// a restart that keeps the STABLE variables
+    | Restart
+    /// a restart that loses them
+    | Amnesia
 
 /// One step of a run.
 type Step =

@@ -178,6 +178,8 @@ let private kinds =
         StepKind.Call, "call"
         StepKind.Drop, "drop"
         StepKind.Crash, "crash"
+        StepKind.Restart, "restart"
+        StepKind.Amnesia, "amnesia"
     ]
 
 let private step (json: Utf8JsonWriter) (s: Step) =

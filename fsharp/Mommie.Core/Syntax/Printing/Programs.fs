@@ -1,6 +1,7 @@
 /// Statements, members and declarations as canonical text.
 module internal Mommie.Core.Syntax.Printing.Programs
 
+open Mommie.Core.Syntax
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Syntax.Printing.Layout
 open Mommie.Core.Syntax.Printing.Expressions
@@ -187,11 +188,11 @@ let private transition (t: Transition) : Doc =
 
 let private member' (m: Member) : Doc =
     match m with
-    | Variable(ghost, t, n, e, doc, _) ->
+    | Variable(kind, t, n, e, doc, _) ->
         Group(
             Concat
                 [
-                    Text((if ghost then "GHOST VAR " else "VAR ") + typeDoc t + " " + n.Text + " <- ")
+                    Text(Spelling.variableName kind + " " + typeDoc t + " " + n.Text + " <- ")
                     nest (expr e)
                     Text ";"
                 ]
@@ -265,6 +266,8 @@ let private modelItem (item: ModelItem) : Doc =
                 Text ";"
             ]
     | SeqAtMost(e, _) -> Concat [ Text "SEQ AT MOST "; expr e; Text ";" ]
+    | RestartsAtMost(e, _) -> Concat [ Text "RESTARTS AT MOST "; expr e; Text ";" ]
+    | DuplicatesAtMost(e, _) -> Concat [ Text "DUPLICATES AT MOST "; expr e; Text ";" ]
     | Depth(e, _) -> Concat [ Text "DEPTH "; expr e; Text ";" ]
     | IntRange(e, _) -> Concat [ Text "INT "; setExpr e; Text ";" ]
     | ExternFree _ -> Text "EXTERN FREE;"
@@ -294,12 +297,12 @@ let private atMost (e: Expr option) : Doc =
     | None -> Empty
 
 let private fault (f: Fault) : Doc =
-    let kind =
-        match f.Kind with
-        | FaultKind.Byzantine -> " BYZANTINE"
-        | FaultKind.Crash -> " CRASH"
-
-    Concat [ Text(f.Set.Text + kind); atMost f.AtMost; Text ";" ]
+    Concat
+        [
+            Text(f.Set.Text + " " + Spelling.faultName f.Kind)
+            atMost f.AtMost
+            Text ";"
+        ]
 
 let private extern' kind (result: TypeExpr option) (n: Name) ps : Doc =
     let word =

@@ -195,6 +195,20 @@ let entries: CatalogueEntry list =
             "mommie verify P.mommie --max-states 10"
             "model-checking.md, Reachability"
         entry
+            "MOM4027"
+            "an EXTERN repeats its results after a restart"
+            "A stateful EXTERN is a function of its node's calls so far, and a restart empties that history. The same \
+             calls then get the same results, so a choice or a nonce is the same in every incarnation. Use FOR."
+            "EXTERN Int nonce();   with   FAULTS { R RESTART; }"
+            "language.md, Restarts"
+        entry
+            "MOM4028"
+            "a retry sends nothing"
+            "Publishing is idempotent, and a receiver fires once for a statement. A retry of the same statement \
+             therefore has no effect, and the MODEL misses what a second copy would do to a hand-written receiver."
+            "TRANSITION Retry AFTER timeout @@{ PUBLISH [ME, S, NOONE] Request(stamp); @@}"
+            "language.md, Duplicates"
+        entry
             "MOM4030"
             "cannot resume from checkpoint"
             "Resuming needs an undamaged checkpoint and the same tool version, program, MODEL and options \

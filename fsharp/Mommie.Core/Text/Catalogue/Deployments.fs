@@ -207,6 +207,13 @@ let entries: CatalogueEntry list =
             "C -> R : UNTIL; where every MODEL that checks a PROPERTY has one client and INPUT submit AT MOST 1"
             "deployment.md, Ending delivery at UNTIL"
         entry
+            "MOM3032"
+            "an attesting party may restart"
+            "A node that restarts forgets what it has attested, so it can be neither a trusted party nor a member of a \
+             set that attests."
+            "C -> R : MATRIX(R, f); with FAULTS { R RESTART; }"
+            "language.md, Restarts"
+        entry
             "MOM3101"
             "COVER is refuted"
             "No line covers a possible issuer-verifier pair or an auditor, or a trusted party is unreachable. The \

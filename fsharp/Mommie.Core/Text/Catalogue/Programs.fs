@@ -173,7 +173,7 @@ let private models =
             "PROGRAM P\nROLE Node N;\nCONST Int f;\nCONST Int g;\nMODEL m { N = {a, b}; f = g; g = f; }"
             "MOM2613",
             "duplicate FAULTS clause",
-            "Each role takes at most one BYZANTINE clause and one CRASH clause.",
+            "Each role takes at most one clause of each kind: BYZANTINE, CRASH, RESTART and AMNESIA.",
             "PROGRAM P\nROLE Node N;\nFAULTS { N CRASH; N CRASH AT MOST 1; }"
             "MOM2614",
             "EXCEPT needs a number",
@@ -194,6 +194,14 @@ let private warnings =
             "record is never published",
             "No PUBLISH produces this record type, so only a Byzantine node could satisfy the trigger.",
             "PROGRAM P\nROLE Node N;\nRECORD X { Int n; }\nNODE Node IN N {\n  TRANSITION T WHEN [_, ME, NOONE] X\n}"
+            "MOM2905",
+            "RESTART without a STABLE variable",
+            "A restart resets every variable that is not STABLE, so this node forgets everything.",
+            "PROGRAM P\nROLE Node N;\nFAULTS { N RESTART; }\nNODE Node IN N {\n  VAR Int term <- 0;\n}"
+            "MOM2906",
+            "STABLE without RESTART",
+            "STABLE says what a restart keeps. Without a RESTART clause, no MODEL checks that this suffices.",
+            "PROGRAM P\nROLE Node N;\nNODE Node IN N {\n  STABLE VAR Int term <- 0;\n}"
         ]
 
 /// In the order of their codes.

@@ -39,6 +39,10 @@ let private next (e: Emission) (steps: (string * string) list) =
         (steps
          |> List.map (fun (role, name) -> Exists([ bound self (roleSet e role) ], Apply(name, [ Name self ]))))
         @ crash
+        @ [
+            for kind in RestartActions.kinds e ->
+                Exists([ bound self (RestartActions.candidates e) ], Apply(RestartActions.nameOf e kind, [ Name self ]))
+        ]
     )
 
 /// What the machine of a temporal property adds to one NODE.
@@ -251,6 +255,10 @@ let specification (e: Emission) (variables: StateVariable list) : Unit list =
     let all = variables |> List.map _.Name
     let nodes = e.Plan.Nodes |> List.map (nodeDefinitions e all)
     let crash = crashAction e all
+
+    let restarts =
+        RestartActions.kinds e |> List.map (RestartActions.action e all >> Unit.Define)
+
     let steps = stepsOf nodes
 
     let timely (wanted: Transition -> bool) : (string * Definition) list =
@@ -286,7 +294,7 @@ let specification (e: Emission) (variables: StateVariable list) : Unit list =
 
     [ Heading [ "The first state." ]; Unit.Define(initialState variables) ]
     @ List.collect nodeSection nodes
-    @ section "Faults." crash
+    @ section "Faults." (crash @ restarts)
     @ section "TIMELY: timeouts wait until the system is idle." (List.map Unit.Define expiry)
     @ [ Heading [ "The system." ]; Unit.Define nextStep ]
     @ (timelyNext |> List.map Unit.Define)

@@ -1,6 +1,7 @@
 /// The variables of the state and their first values.
 module Mommie.Core.Tla.State
 
+open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
@@ -112,7 +113,13 @@ let stateVariables (e: Emission) : StateVariable list =
                         {
                             Key = "variable " + role + "." + v.Name
                             Name = e.Names.Global(Key.variable role v.Name, v.Name)
-                            Comment = (if v.Ghost then "GHOST VAR " else "VAR ") + show v.Type + ", " + where e v.Span
+                            Comment =
+                                (if v.Ghost then "GHOST VAR "
+                                 elif v.Stable then "STABLE VAR "
+                                 else "VAR ")
+                                + show v.Type
+                                + ", "
+                                + where e v.Span
                             Initial = each value
                             ChosenFrom = false
                         }
@@ -176,6 +183,18 @@ let stateVariables (e: Emission) : StateVariable list =
 
         if Timeouts.allowsEarly e.Plan then
             yield variable "early" "how many TIMELY timeouts have expired early" (Int 0L)
+
+        if not e.Program.Restarts.IsEmpty then
+            yield variable "restarts" "how many restarts there have been" (Int 0L)
+
+        if Restarts.isBounded e.Program Mommie.Core.Syntax.Tree.FaultKind.Restart then
+            yield variable "restarted" "the principals that have restarted" (Set [])
+
+        if Restarts.isBounded e.Program Mommie.Core.Syntax.Tree.FaultKind.Amnesia then
+            yield variable "amnesic" "the principals that have lost their STABLE variables" (Set [])
+
+        if Restarts.allowsDuplicates e.Plan.Model then
+            yield variable "duplicates" "how often an instance has fired again" (Int 0L)
 
         for record in Retires.shelvedRecords e do
             yield variable (Retires.shelvedKey record) $"who keeps which retired {record} statement" (Set [])

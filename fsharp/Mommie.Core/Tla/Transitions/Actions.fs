@@ -176,11 +176,22 @@ let private action
         else
             []
 
+    let refraction, counted =
+        match notFired e role self plan with
+        | [ Guard isFirst ] when Plan.mayDuplicate e.Plan plan ->
+            let name = stateName e "duplicates"
+
+            [ Guard(disj [ isFirst; Infix("<", Name name, Int e.MostDuplicates) ]) ],
+            [
+                name, equal (Prime(Name name)) (If(isFirst, Name name, Infix("+", Name name, Int 1L)))
+            ]
+        | clauses -> clauses, []
+
     let all =
         call
         @ (intake |> List.collect (fun (_, clauses, _) -> clauses))
         @ clauses
-        @ notFired e role self plan
+        @ refraction
         @ (given |> List.map (fun name -> Guard(equal (instance e t) (Name name))))
         @ (heldAfter |> List.map (fun (_, name, value) -> Define(name, value)))
         @ guards after t late
@@ -198,8 +209,8 @@ let private action
             node
             self
             held
-            (callUpdate @ firedUpdate)
-            (callChanged @ (if kept then [ firedName ] else []))
+            (callUpdate @ firedUpdate @ List.map snd counted)
+            (callChanged @ (if kept then [ firedName ] else []) @ List.map fst counted)
             allVariables
             run
 
@@ -246,7 +257,7 @@ let initial (e: Emission) (allVariables: string list) (node: Plan.NodePlan) (bod
             [ update started self (Bool true) ]
             [ started ]
             allVariables
-            (run body (start body place))
+            (run body (Retires.withHeld (start body place)))
 
     let name = e.Names.Global("init " + role, "Start" + legal role)
     let clauses = intake |> List.collect (fun (_, clauses, _) -> clauses)

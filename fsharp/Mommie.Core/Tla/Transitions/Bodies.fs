@@ -100,6 +100,7 @@ and private step (s: Statement) (r: Run) : Run =
             Pool = Map.add key (Infix("\\cup", pool em r key, Set [ statement ])) r.Pool
         }
         |> promise p
+        |> Retires.holdOwn p.RecordType statement
         |> Retires.publish p.RecordType statement
         |> Cites.publish p statement
     | Emit(_, args) ->

@@ -65,9 +65,31 @@ let private named (key: string) (r: Run) : Run =
         let name = em.Names.Fresh(stateName em key + "Now")
         r |> add (Defined(name, value)) |> write key (Name name)
 
-/// Lets the body change what the node holds of the types that it drops, starting from what its trigger has used.
+/// Whether a node holds what it publishes to itself at once: in the machine for a temporal property only what would arrive by a step of its own, since
+/// anything else is sure without that. Of a type that the node drops or shelves, `publish` sees to it.
+let takesInOwn (e: Emission) (node: Plan.NodePlan) (record: string) : bool =
+    e.Plan.Live.IsNone
+    || node.Explicit.Contains record && not (node.Releases record)
+
+/// The types of which each PUBLISH adds the node's own copy to what it holds. After a restart, the pool does not say which those are.
+let private heldAtPublish (r: Run) : Set<string> =
+    let node = nodeOf r
+
+    set node.Tracked
+    |> Set.filter (fun record -> node.MayRestart && takesInOwn r.Scope.Emission node record)
+
+let private ownCopy (statement: Expr) (r: Run) : Expr =
+    Apply(r.Scope.Emission.Demand("own", "OwnStatements"), [ r.Scope.Self; Set [ statement ] ])
+
+/// What a PUBLISH adds to what its node holds, if the node may restart.
+let holdOwn (record: string) (statement: Expr) (r: Run) : Run =
+    r
+    |> onlyIf ((heldAtPublish r).Contains record) (fun r ->
+        update (knownKey r record) (fun held -> union held (ownCopy statement r)) r)
+
+/// Lets the body change what the node holds, starting from what its trigger has used.
 let withHeld (r: Run) : Run =
-    ((nodeOf r).Drops, r)
+    ((nodeOf r).Drops + heldAtPublish r, r)
     ||> Set.foldBack (fun record r ->
         match r.Scope.Held[record] with
         | held when held = at (stateName r.Scope.Emission (knownKey r record)) r.Scope.Self -> r
@@ -87,8 +109,7 @@ let publish (record: string) (statement: Expr) (r: Run) : Run =
         let r = write (key record) anew r
 
         if node.Releases record && node.Explicit.Contains record then
-            let own =
-                Apply(em.Demand("own", "OwnStatements"), [ r.Scope.Self; Set [ statement ] ])
+            let own = ownCopy statement r
 
             r
             |> update (knownKey r record) (fun held -> union held own)

@@ -383,6 +383,14 @@ let model (ctx: Context) (d: Declared) (name: S.Name) (items: S.ModelItem list) 
                 match i with
                 | S.Depth(e, at) -> Some(e, at)
                 | _ -> None)
+        MostRestarts =
+            number "RESTARTS" (function
+                | S.RestartsAtMost(e, at) -> Some(e, at)
+                | _ -> None)
+        MostDuplicates =
+            number "DUPLICATES" (function
+                | S.DuplicatesAtMost(e, at) -> Some(e, at)
+                | _ -> None)
         Bounds = List.collect fst bounds
         GlobalBounds = List.collect snd bounds
         Lies = List.map snd restrictions

@@ -126,7 +126,7 @@ let node (ctx: Context) (n: S.NodeDeclaration) (symbols: NodeSymbols) : M.Node =
 
     for m in n.Members do
         match m with
-        | S.Variable(ghost, t, name, initial, doc, span) ->
+        | S.Variable(kind, t, name, initial, doc, span) ->
             let t =
                 match declaredAt name with
                 | Some(VariableName(t, _)) -> t
@@ -138,7 +138,8 @@ let node (ctx: Context) (n: S.NodeDeclaration) (symbols: NodeSymbols) : M.Node =
                     Type = t
                     Initial =
                         expectAs ctx (Expressions.infer ctx) (initialScope symbols) t $" for '{name.Text}'" initial
-                    Ghost = ghost
+                    Ghost = kind.IsGhost
+                    Stable = kind.IsStable
                     Doc = doc
                     Span = span
                 }

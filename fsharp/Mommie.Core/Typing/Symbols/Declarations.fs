@@ -196,7 +196,8 @@ let private nodeSymbols (report: Reporter) globals (role: string) (n: S.NodeDecl
         n.Members
         |> List.choose (fun m ->
             match m with
-            | S.Variable(ghost, t, name, _, _, _) -> Some(name, VariableName(resolveType report globals t, ghost))
+            | S.Variable(kind, t, name, _, _, _) ->
+                Some(name, VariableName(resolveType report globals t, kind.IsGhost))
             | S.Input(name, ps, _, _) -> Some(name, InputName(signature "a parameter" ps))
             | S.Output(name, ps, _, _) -> Some(name, OutputName(signature "a parameter" ps))
             | S.NodeFunction f ->

@@ -31,10 +31,7 @@ let limits (program: Program) (deployment: Deployment.Deployment) (cluster: Clus
 
     program.Faults
     |> List.map (fun fault ->
-        let kind =
-            match fault.Kind with
-            | FaultKind.Byzantine -> "BYZANTINE"
-            | FaultKind.Crash -> "CRASH"
+        let kind = Mommie.Core.Syntax.Spelling.faultName fault.Kind
 
         let bound =
             match fault.AtMost with

@@ -55,6 +55,7 @@ let private declarations (program: Program) : Program =
     { program with
         Nodes = []
         Faults = []
+        Restarts = []
         Properties = []
         Reachables = []
         Models = []
@@ -85,6 +86,8 @@ let private model (given: Given) : Model =
         InputsOf = []
         Longest = None
         Deepest = None
+        MostRestarts = None
+        MostDuplicates = None
         Bounds = []
         GlobalBounds = []
         Lies = []

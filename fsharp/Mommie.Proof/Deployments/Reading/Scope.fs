@@ -120,6 +120,22 @@ type internal Scope(program: Program, problems: List<Diagnostic>) =
             | _ -> false
         | a, b -> a = b
 
+    /// Whether one of these principals may restart.
+    member this.MayRestart(who: Who) : bool =
+        let ofConstant (name: string) : string list =
+            match (program.Constants |> List.find (fun c -> c.Name = name)).Type with
+            | Mommie.Core.Model.Types.TRole role
+            | Mommie.Core.Model.Types.TSet(Mommie.Core.Model.Types.TRole role) -> [ role ]
+            | _ -> program.Roles |> List.map _.Name
+
+        match who with
+        | OfRole role -> [ role ]
+        | Principal name -> this.TryAtom name |> Option.bind _.Role |> Option.toList
+        | ConstantPrincipal name
+        | ConstantSet name -> ofConstant name
+        | Everybody -> program.Roles |> List.map _.Name
+        |> List.exists (Mommie.Core.Model.Restarts.mayRestart program)
+
     member this.Who(n: Name) : Who option =
         let roleBySet = program.Roles |> List.tryFind (fun r -> r.Set = n.Text)
         let roleByType = program.Roles |> List.tryFind (fun r -> r.Name = n.Text)

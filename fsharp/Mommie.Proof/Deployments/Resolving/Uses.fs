@@ -78,6 +78,15 @@ let internal arguments (scope: Scope) (m: Mechanism) (args: MechanismArgument li
                                 )
 
                                 None
+                            | _ when scope.MayRestart who ->
+                                scope.Error(
+                                    "MOM3032",
+                                    n.Span,
+                                    $"`{n.Text}` may restart and forget what it has attested, so `{m.Name}` cannot rely on it",
+                                    "Name a party that never restarts, or use signatures."
+                                )
+
+                                None
                             | _ -> Some(Party who))
                     | _ when List.contains p counts ->
                         match a with

@@ -198,7 +198,20 @@ type Firing(started: Started) =
                         (Show.value world.Program u.Value)
                         u.Issuer.Text))
 
+    let duplicates: int = world.Counters.Duplicates
+    let mutable duplicate: bool = false
+
+    /// A duplicate is never due.
+    let mayRepeat (state: View) (t: Trigger) : bool =
+        duplicates >= 0
+        && not ctx.AsksDue
+        && mayDuplicate world.Plan t.Plan
+        && state[duplicates].Number < world.MostDuplicates
+
     member _.Context = ctx
+
+    /// Whether the current match of `Matches` is an instance that has fired before.
+    member _.IsDuplicate: bool = duplicate
 
     /// The transitions of each role, which read what the machine gives them.
     member _.Triggers(reading: Reading) : Map<string, Trigger[]> =
@@ -258,17 +271,22 @@ type Firing(started: Started) =
             goOn world
             let key = if fired >= 0 then instanceOf t else absent
 
-            if fired >= 0 && contains state[fired] key then
+            let isDuplicate = fired >= 0 && contains state[fired] key
+
+            if isDuplicate && not (mayRepeat state t) then
                 false
             else
                 let before = ctx.Held
                 ctx.Held <- hold before
+                duplicate <- isDuplicate
 
                 let enough =
                     valueOr false ctx (fun () -> isEnabled t)
-                    && mayUse instance t
+                    && (isDuplicate || mayUse instance t)
                     && fire (fun next ->
-                        if fired >= 0 then
+                        if isDuplicate then
+                            next[duplicates] <- ofInt (state[duplicates].Number + 1L)
+                        elif fired >= 0 then
                             next[fired] <- add next[fired] key)
 
                 ctx.Held <- before

@@ -43,7 +43,7 @@ type Duty =
     override this.GetHashCode() =
         (int this.Key.Hash * 31 + this.Instance) * 31 + this.Transition
 
-/// A step: what it does of what is fair (none: a crash, or a promise whose UNTIL is found to hold), and whether it is the end of a duration that a promised
+/// A step: what it does of what is fair (none: a crash, a restart, a duplicate, or a promise whose UNTIL is found to hold), and whether it is the end of a duration that a promised
 /// statement would have prevented, for those named after EVENTUALLY TIMELY.
 [<Struct>]
 type Move =
@@ -68,6 +68,8 @@ type LiveMachine(started: Started) =
     let triggers = firing.Triggers Reading.Live
     let owed = firing.Triggers Reading.Held
     let forms = lieForms started
+    let restarter = Restarting.Restarter started
+    let restarts: StepId list[] = Array.init world.Instances.Length restarter.Moves
 
     /// By role and PUBLISH with UNTIL: the scope, the slots of what it keeps, the variables it keeps, the pattern, and whether
     /// the node remembers what that uses.
@@ -249,7 +251,10 @@ type LiveMachine(started: Started) =
                 fun remember ->
                     let does = duty Trace.StepKind.Transition index t.Index (firing.InstanceOf t)
 
-                    let move = move (ValueSome does) (timely && isPrevented instance state t)
+                    let move =
+                        move
+                            (if firing.IsDuplicate then ValueNone else ValueSome does)
+                            (timely && isPrevented instance state t)
 
                     let prepare next =
                         takeCall next
@@ -532,6 +537,21 @@ type LiveMachine(started: Started) =
         then
             transition false index instance state t (MoveVisit counted)
 
+    let restart (index: int) (state: State) (visit: MoveVisit) : unit =
+        for id in restarts[index] do
+            for next in Option.toList (restarter.Take(id, Plain state)) do
+                firing.Clear()
+
+                visit.Invoke(
+                    {
+                        Id = id
+                        Does = ValueNone
+                        Untimely = false
+                    },
+                    stateOf next,
+                    None
+                )
+
     member _.World = world
 
     /// The statements of the node's k-th tracked type that it holds or is promised.
@@ -582,6 +602,7 @@ type LiveMachine(started: Started) =
                     kept index instance state visit
                     deliveries instance.Plan.Explicit index instance state visit
                     callFair index instance state visit
+                    restart index state visit
 
                 if contains state[Place.mayCrash] p then
                     firing.Clear()

@@ -66,10 +66,15 @@ let private blank (world: World) : State =
     s[Place.adversarial] <- no
     s[Place.oracle] <- emptyMap
 
-    if world.EarlyAt >= 0 then
-        s[world.EarlyAt] <- ofInt 0L
+    for place in [ world.EarlyAt; world.Counters.Restarts; world.Counters.Duplicates ] do
+        if place >= 0 then
+            s[place] <- ofInt 0L
 
     s
+
+/// The value of an AT MOST. Raises `NoValue`.
+let atMost (started: Started) (e: Expr) : int64 =
+    (closed started.Compiler started.Liar (blank started.World) e).Number
 
 /// Constants of the MODEL, in an order in which each finds those it needs.
 let private evaluateConstants (world: World) compiler liar =
@@ -250,7 +255,8 @@ let placements (started: Started) : Result<(Value * Value) list, Diagnostic> =
 let private negativeBounds (started: Started) : Diagnostic list =
     let world = started.World
 
-    (world.Program.Faults |> List.choose _.AtMost)
+    (world.Program.Faults @ world.Program.Restarts |> List.choose _.AtMost)
+    @ List.choose id [ world.Model.MostRestarts; world.Model.MostDuplicates ]
     @ (world.Model.Inputs |> List.map (fun (_, _, most) -> most))
     @ (world.Model.InputsOf |> List.map (fun (_, _, most) -> most))
     |> List.distinctBy (fun e -> e.Span.StartLine, e.Span.StartColumn)
@@ -299,6 +305,9 @@ let startObserved (observe: Expr -> (Value -> unit) option) (plan: Plan) : Resul
                     int n)
 
             Bounding.decide world (bound "DEPTH" plan.Model.Deepest) (bound "SEQ AT MOST" plan.Model.Longest)
+
+            world.MostRestarts <- plan.Model.MostRestarts |> Option.fold (fun _ -> atMost started) 1L
+            world.MostDuplicates <- plan.Model.MostDuplicates |> Option.fold (fun _ -> atMost started) 0L
 
             for l in plan.Model.Lies do
                 liar.Restrict(l.Record, restriction started l)

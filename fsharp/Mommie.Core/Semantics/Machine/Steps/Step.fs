@@ -24,6 +24,7 @@ type Machine(started: Started) =
     let plan = world.Plan
     let firing = Firing started
     let ctx = firing.Context
+    let restarter = Restarting.Restarter started
     let deliver = plan.Reductions.Contains Deliver
     let liesAvailable = plan.Reductions.Contains Lies
 
@@ -274,6 +275,8 @@ type Machine(started: Started) =
                 if plan.Crashes then
                     plain Trace.StepKind.Crash index
 
+                yield! restarter.Moves index
+
             if not liesAvailable then
                 for p in world.Principals do
                     plain Trace.StepKind.Lie (int p.Number)
@@ -317,7 +320,7 @@ type Machine(started: Started) =
         instance.Known |> Array.mapi (fun k _ -> arriving instance state k)
 
     /// Everything that can happen, a step or a family of steps each, in the order of `Successors`: for each node its INIT, its transitions, what can
-    /// arrive (reduction *deliver* off), its crash; then the lies of each principal (*lies* off; `Instance` is its number).
+    /// arrive (reduction *deliver* off), its crash and restarts; then the lies of each principal (*lies* off; `Instance` is its number).
     member _.Moves = moves
 
     /// Set during a visit: no further firings of the move are wanted.
@@ -356,6 +359,12 @@ type Machine(started: Started) =
                         let next = state.Copy()
                         next[Place.crashed] <- add state[Place.crashed] p
                         visit.Invoke(plain Trace.StepKind.Crash index, next, None)
+                | Trace.StepKind.Restart
+                | Trace.StepKind.Amnesia ->
+                    firing.Clear()
+
+                    restarter.Take(move, state)
+                    |> Option.iter (fun next -> visit.Invoke(move, next, None))
                 | Trace.StepKind.Lie
                 | Trace.StepKind.Drop -> ()
 

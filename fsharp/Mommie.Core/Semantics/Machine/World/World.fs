@@ -87,6 +87,29 @@ type CitationPlaces =
         | Some(attached, spent) -> [ this.Cited; attached; spent ]
         | None -> [ this.Cited ]
 
+/// The places of the components that bound restarts and duplicates; -1 if absent.
+type CounterPlaces =
+    {
+        /// the number of restarts so far
+        Restarts: int
+        /// the principals that have restarted, if a RESTART clause has an AT MOST
+        Restarted: int
+        /// those that have lost their STABLE variables, if an AMNESIA clause has one
+        Amnesic: int
+        /// the number of duplicate firings so far
+        Duplicates: int
+    }
+
+    /// The components that are present, by name.
+    member this.Named: (string * int) list =
+        [
+            "restarts", this.Restarts
+            "restarted", this.Restarted
+            "amnesic", this.Amnesic
+            "duplicates", this.Duplicates
+        ]
+        |> List.filter (fun (_, place) -> place >= 0)
+
 /// Everything about a MODEL that does not change along a run.
 type World =
     {
@@ -113,6 +136,8 @@ type World =
         mutable Longest: int
         /// how many records of one type stand inside another of that type at most, in what they say
         mutable Deepest: int
+        mutable MostRestarts: int64
+        mutable MostDuplicates: int64
         /// the bounds on sequences and on records inside themselves that are in force
         mutable Limits: Limit list
         /// ends what is being listed, by `Interrupted`
@@ -132,6 +157,7 @@ type World =
         CitedAt: CitationPlaces list
         /// the place of the count of timeouts that expired early (see `Timeouts`), or -1
         EarlyAt: int
+        Counters: CounterPlaces
         /// the number of components of a state that count; behind them stand the statements retired, where the program has RETIRE
         Counted: int
         /// the number of all components
@@ -162,6 +188,16 @@ let private placeCitations (take: unit -> int) (live: Liveness) : CitationPlaces
                 History = if live.Coarse then None else history
             }
     ]
+
+let private placeCounters (take: unit -> int) (plan: Plan) : CounterPlaces =
+    let placeIf (isPresent: bool) : int = if isPresent then take () else -1
+
+    {
+        Restarts = placeIf (not plan.Program.Restarts.IsEmpty)
+        Restarted = placeIf (Restarts.isBounded plan.Program Mommie.Core.Syntax.Tree.FaultKind.Restart)
+        Amnesic = placeIf (Restarts.isBounded plan.Program Mommie.Core.Syntax.Tree.FaultKind.Amnesia)
+        Duplicates = placeIf (Restarts.allowsDuplicates plan.Model)
+    }
 
 /// The world of a plan, constants not yet evaluated (see `Start.world`).
 let make (plan: Plan) : World =
@@ -208,6 +244,7 @@ let make (plan: Plan) : World =
 
     let citedAt = plan.Live |> Option.toList |> List.collect (placeCitations take)
     let earlyAt = if Timeouts.allowsEarly plan then take () else -1
+    let counters = placeCounters take plan
 
     let queued input =
         match plan.Live with
@@ -305,6 +342,8 @@ let make (plan: Plan) : World =
         Strings = plan.Strings |> List.map ofString |> Array.ofList
         Longest = 1
         Deepest = 1
+        MostRestarts = 1L
+        MostDuplicates = 0L
         Limits = []
         Interrupt = System.Threading.CancellationToken.None
         Left = System.Int64.MaxValue
@@ -315,6 +354,7 @@ let make (plan: Plan) : World =
         ShelvedAt = shelvedAt
         CitedAt = citedAt
         EarlyAt = earlyAt
+        Counters = counters
         Counted = counted
         Size = next
         Retires = retires

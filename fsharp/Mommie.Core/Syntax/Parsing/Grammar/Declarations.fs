@@ -117,6 +117,7 @@ let private clauses: P<Clause list> =
         || kind = '}'
         || s.IsEndOfStream
         || beginsMember kind
+        || beginsStable s
         || beginsDeclaration kind
         || kind = kw "ON"
         || kind = kw "WHEN"
@@ -212,10 +213,18 @@ let private transition: P<Transition> =
 // ---- nodes ----
 
 let private variable: P<Member> =
-    let parts =
-        tuple4 (opt (keyword "GHOST")) (keyword "VAR" >>. typeExpr) name (assign >>. expr .>> semicolon)
+    let kind =
+        choice
+            [
+                keyword "GHOST" >>% VariableKind.Ghost
+                word "STABLE" >>% VariableKind.Stable
+                preturn VariableKind.Volatile
+            ]
 
-    documented parts (fun (ghost, t, n, e) doc span -> Variable(ghost.IsSome, t, n, e, doc, span))
+    let parts =
+        tuple4 kind (keyword "VAR" >>. typeExpr) name (assign >>. expr .>> semicolon)
+
+    documented parts (fun (kind, t, n, e) doc span -> Variable(kind, t, n, e, doc, span))
 
 let private signal word make : P<Member> =
     documented (keyword word >>. name .>>. parameters .>> semicolon) (fun (n, ps) doc span -> make (n, ps, doc, span))
@@ -240,7 +249,7 @@ let private beginsAnyMember kind =
 let private oneMember: P<Member> =
     fun s ->
         match peek s with
-        | kind when kind = kw "VAR" || kind = kw "GHOST" -> variable s
+        | kind when kind = kw "VAR" || kind = kw "GHOST" || beginsStable s -> variable s
         | kind when kind = kw "INPUT" -> input s
         | kind when kind = kw "OUTPUT" -> output s
         | kind when kind = kw "INIT" -> init s
@@ -281,6 +290,9 @@ let private modelItem: P<ModelItem> =
 
     let depth = spannedItem' (word "DEPTH") expr Depth
 
+    let restarts = spannedItem' (word "RESTARTS") atMost RestartsAtMost
+    let duplicates = spannedItem' (word "DUPLICATES") atMost DuplicatesAtMost
+
     // Whether `=` stands behind the parenthesis that opens after the next token.
     let definesBehind (s: Stream) =
         let rec go at depth =
@@ -301,6 +313,8 @@ let private modelItem: P<ModelItem> =
             | '(' -> define s
             | '=' -> bind s
             | _ when peekText s = "DEPTH" -> depth s
+            | _ when peekText s = "RESTARTS" -> restarts s
+            | _ when peekText s = "DUPLICATES" -> duplicates s
             | _ -> bind s
 
     let lies =
@@ -337,6 +351,8 @@ let private fault: P<Fault> =
             [
                 keyword "BYZANTINE" >>% FaultKind.Byzantine
                 keyword "CRASH" >>% FaultKind.Crash
+                word "RESTART" >>% FaultKind.Restart
+                word "AMNESIA" >>% FaultKind.Amnesia
             ]
 
     spanned (tuple3 name kind (opt atMost) .>> semicolon)

@@ -211,13 +211,24 @@ let beginsEvery (s: Stream) : bool =
 let beginsReachable (s: Stream) : bool =
     peekText s = "REACHABLE" && peekAt s 1 = Tokens.Identifier && peekAt s 2 = ':'
 
+/// Whether `STABLE VAR` follows.
+let beginsStable (s: Stream) : bool =
+    peekText s = "STABLE" && peekAt s 1 = Tokens.keyword "VAR"
+
+/// The same at the start of a line. Elsewhere, STABLE after a record type is its binder, in a transition without a body.
+let private lineBeginsStable (s: Stream) : bool =
+    let line (offset: int) : int =
+        s.UserState.Source.Tokens[index s + offset].Line
+
+    beginsStable s && line -1 < line 0 && line 0 = line 1
+
 let private patternBody: P<PatternBody> =
     fun s ->
         if peek s = '(' then
             (parenthesised right |>> Positional) s
         else
             let binder =
-                if beginsEvery s || beginsReachable s then
+                if beginsEvery s || beginsReachable s || lineBeginsStable s then
                     Reply(None)
                 else
                     (opt name) s
