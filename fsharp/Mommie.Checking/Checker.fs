@@ -297,6 +297,9 @@ let private livenessExplosion
 /// The steps through the machine of each temporal property in the first turn beside a search, with four times as many in each next one.
 let private stepsBeside = 1_000L
 
+/// A START has already led to the interesting part, so its properties are walked as soon as the search has this many states.
+let private statesAfterStart: int64 = 2_000L
+
 let private explored (options: Options) (written: Program) (plan: Plan) (started: Started) : ModelResult =
     let world = started.World
     let model = plan.Model
@@ -385,8 +388,28 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
             else
                 search again choice (Deferrable.less world late e.Blamed) before
 
+        let probe () =
+            let limited =
+                { options with
+                    MaxStates = Some(options.MaxStates |> Option.fold min statesAfterStart)
+                    Checkpoint = None
+                    Resume = None
+                }
+
+            let e, _, _, _ as found = search limited choice Set.empty None
+
+            Some found
+            |> Option.filter (fun _ -> e.Fault.IsNone && e.Stopped.IsSome && (walkProperties 0 || walkProperties 1))
+
+        let walksEarly =
+            model.Opening.IsSome
+            && not plan.Temporal.IsEmpty
+            && options.WalksBeside
+            && not (simulated || options.ContinueAfterViolation || options.SafetyOnly)
+
         let e, searchedChoice, late, before =
-            search options choice (late options started) None
+            (if walksEarly then probe () else None)
+            |> Option.defaultWith (fun () -> search options choice (late options started) None)
 
         let reductions =
             options.Reductions
@@ -432,7 +455,7 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
             && (violation.IsNone || options.ContinueAfterViolation)
 
         let empty =
-            if plan.Invariants.IsEmpty && plan.Temporal.IsEmpty && model.Reaches.IsEmpty then
+            if plan.Invariants.IsEmpty && plan.Temporal.IsEmpty && model.Reaches.IsEmpty && written.Scenarios |> List.forall (fun s -> s.RunsIn <> model.Name) then
                 [
                     Diagnostic.warning "MOM4006" model.Span (sprintf "MODEL %s checks no property" model.Name)
                     |> Diagnostic.withMend "Declare an INVARIANT, or name one after CHECK."
@@ -440,8 +463,13 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
             else
                 []
 
+        let unresolved =
+            Mommie.Core.Model.Openings.resolution model
+            |> Option.bind _.CutShort
+            |> Option.map (fun why -> "START is undecided for some placement of faults: " + why)
+
         let verdict =
-            match violation, e.Stopped with
+            match violation, Option.orElse unresolved e.Stopped with
             | Some _, _ -> Verdict.Violated
             | None, Some reason -> Verdict.Undecided reason
             | None, None when simulated -> Verdict.Undecided(walksOnly e)
@@ -577,10 +605,14 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
 
 /// Checks one MODEL of a typed program. Never raises on account of the program.
 let check (options: Options) (program: Program) (model: Model) : ModelResult =
+    let model, _ = Scenarios.Resolving.resolve options program model
     let plan = Plan.make options.Reductions program model
+    let resolution = Mommie.Core.Model.Openings.resolution model
 
     if not plan.Problems.IsEmpty then
         nothing options plan (Plan.hinders plan) plan.Problems
+    elif resolution |> Option.exists _.Scripts.IsEmpty then
+        nothing options plan "no match of its START was found" []
     else
         try
             match start plan with

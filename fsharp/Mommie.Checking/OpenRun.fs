@@ -29,6 +29,7 @@ let private unbounded (model: Model) : Model =
         Faulty = None
         Lies = []
         MostDuplicates = None
+        Opening = None
     }
 
 // What the trace tells is not so: the reason.

@@ -29,7 +29,7 @@ type Rewrite =
         Effect: Effect
         /// one program in so many goes through it: more often if few programs have a site
         Period: int
-        /// None if no site qualifies
+        /// None if no site qualifies. A scenario counts steps, so a program with START only loses that.
         Apply: Program -> Program option
     }
 
@@ -38,7 +38,7 @@ let private rewrite (period: int) (name: string) (effect: Effect) (change: Progr
         Name = name
         Effect = effect
         Period = period
-        Apply = fun before -> Some(change before) |> Option.filter ((<>) before)
+        Apply = fun before -> Some(change before) |> Option.filter (fun after -> after <> before && after.Models.Head.Opening.IsNone)
     }
 
 let private retyped (text: string) : Program =
@@ -497,7 +497,7 @@ let all: Rewrite list =
             Name = "PROCEDUREs inlined and extracted"
             Effect = Effect.Same
             Period = 12
-            Apply = Source.printWithProcedures >> retyped >> Some
+            Apply = Source.printWithProcedures >> retyped >> Some >> Option.filter _.Models.Head.Opening.IsNone
         }
         rewrite 2 "FUNCTIONs inlined" Effect.Same inlineFunctions
         rewrite 3 "FUNCTIONs extracted" Effect.Same extractFunctions
@@ -540,6 +540,7 @@ let all: Rewrite list =
                     Bounds = []
                     GlobalBounds = []
                 }))
+        rewrite 1 "no START" Effect.Wider (onModel (fun m -> { m with Opening = None }))
         rewrite 2 "no restarts" Effect.Narrower (fun p -> { p with Restarts = [] })
         rewrite 2 "no duplicates" Effect.Narrower (onModel (fun m -> { m with MostDuplicates = None }))
         rewrite 1 "EXTERNs defined as TRUE" Effect.Narrower (defineExterns true)

@@ -26,6 +26,7 @@ let private declarations =
         "PROPERTY"
         "REACHABLE"
         "MODEL"
+        "SCENARIO"
     ]
 
 let private members =
@@ -85,6 +86,7 @@ let private keywordsOf (label: string) : string list =
             "TIMELY"
             "RESTARTS"
             "DUPLICATES"
+            "START"
         ]
     | "a type" -> [ "PRINCIPAL"; "SET"; "SEQ"; "OPTION"; "MAP" ]
     | "an expression" -> expressions

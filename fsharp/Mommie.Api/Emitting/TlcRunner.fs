@@ -172,7 +172,7 @@ type TlcRunner =
                 Conclusion.refused source loaded (loaded.Diagnostics @ [ broken ])
             | [], Ok tools ->
                 let emit () =
-                    Tla.Emit.emit program (List.ofSeq options.Models) source.Path
+                    Mommie.Checking.Scenarios.Resolving.emit cancel program (List.ofSeq options.Models) source.Path
 
                 match Work.Until(cancel, emit) with
                 | Error problems -> Conclusion.refused source loaded (loaded.Diagnostics @ problems)
@@ -189,7 +189,7 @@ type TlcRunner =
                     Conclusion.report'
                         source
                         loaded
-                        (loaded.Diagnostics @ emitted.Remarks @ List.concat found)
+                        (loaded.Diagnostics @ emitted.Remarks @ List.concat found @ Reachables.leftToVerify program)
                         models
                         []
                         None

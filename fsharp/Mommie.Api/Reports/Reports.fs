@@ -224,7 +224,7 @@ type ReachVerdict =
     | Unreachable = 1
     | Undecided = 2
 
-/// The search for one REACHABLE in a MODEL.
+/// The search for one REACHABLE or SCENARIO in a MODEL. A SCENARIO is reached if some run matches it.
 type ReachReport =
     {
         Name: string
@@ -233,6 +233,9 @@ type ReachReport =
         Diagnostic: Diagnostic
         /// A run that reaches it; null if none was found.
         Witness: Violation | null
+        IsScenario: bool
+        /// Of a SCENARIO without a match: the run that matches the most steps; null otherwise.
+        Prefix: Violation | null
     }
 
 /// What was found out about one MODEL.
@@ -277,7 +280,7 @@ type ModelReport =
         Vacuous: IReadOnlyList<string>
         /// Null unless a cross-check was requested.
         CrossCheck: CrossCheckReport | null
-        /// The REACHABLEs that it checks. Empty if it is violated.
+        /// Its SCENARIOs and, unless it is violated, the REACHABLEs that it checks.
         Reachable: IReadOnlyList<ReachReport>
         /// The first violation; null where there is none.
         Violated: Violation | null

@@ -1,4 +1,4 @@
-/// The REACHABLEs of a MODEL, as reports.
+/// The REACHABLEs and SCENARIOs of a MODEL, as reports.
 module internal Mommie.Api.Reachables
 
 open Mommie.Core.Text
@@ -17,6 +17,8 @@ let private report
                 Verdict = verdict
                 Diagnostic = Convert.diagnostic d
                 Witness = null
+                IsScenario = false
+                Prefix = null
             }
 
     match answer with
@@ -29,6 +31,8 @@ let private report
                 Verdict = ReachVerdict.Reached
                 Diagnostic = witness.Diagnostic
                 Witness = witness
+                IsScenario = false
+                Prefix = null
             }
     | Reachability.Answer.Unreachable ->
         Diagnostic.error "MOM4024" goal.Condition.Span $"no run of MODEL {model.Name} reaches {goal.Name}"
@@ -61,3 +65,37 @@ let run
         | Reachability.Answer.Failed failed -> Some(failed, [])
         | _ -> None)
     |> Option.defaultWith (fun () -> result, List.choose (report source model) answers)
+
+let private ofScenario (source: SourceText) (scenario: Scenario) (found: Scenarios.Resolving.Report) : ReachReport =
+    let run = found.Run |> Option.map (fun r -> (Convert.recording source.Path r).Violation)
+
+    {
+        Name = scenario.Title
+        Verdict =
+            match found.Problem with
+            | None -> ReachVerdict.Reached
+            | Some problem when Diagnostic.isError problem -> ReachVerdict.Unreachable
+            | Some _ -> ReachVerdict.Undecided
+        Diagnostic = found.Problem |> Option.map Convert.diagnostic |> Option.defaultWith (fun () -> run.Value.Diagnostic)
+        Witness = run |> Option.filter (fun _ -> found.Problem.IsNone) |> Option.toObj
+        IsScenario = true
+        Prefix = run |> Option.filter (fun _ -> found.Problem.IsSome) |> Option.toObj
+    }
+
+/// Resolves the MODEL's START, and runs the other SCENARIOs that are declared in it.
+let scenarios (source: SourceText) (request: Result.Options) (program: Program) (model: Model) : Model * ReachReport list =
+    let resolved, outcome = Scenarios.Resolving.resolve request program model
+    let opening = model.Opening |> Option.map _.Scenario
+
+    resolved,
+    [
+        yield! Option.toList (Option.map2 (ofScenario source) opening outcome)
+        for s in program.Scenarios do
+            if s.RunsIn = model.Name && opening |> Option.forall (fun o -> o.Title <> s.Title) then
+                ofScenario source s (Scenarios.Resolving.test request program model s)
+    ]
+
+/// Says that TLC checks no REACHABLE and runs no SCENARIO as a test.
+let leftToVerify (program: Program) : Mommie.Core.Text.Diagnostic list =
+    [ for r in program.Reachables -> r.Name, r.Span ] @ [ for s in program.Scenarios -> s.Title, s.DeclaredAt ]
+    |> List.map (fun (name, span) -> Diagnostic.info "MOM4013" span $"TLC does not check {name}: run `mommie verify` for it")

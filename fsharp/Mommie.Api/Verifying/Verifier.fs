@@ -86,6 +86,7 @@ type Verifier =
             }
 
         let clock = Stopwatch.StartNew()
+        let model, scenarios = Reachables.scenarios source request program model
         let first = search.Invoke(request, program, model)
         let confirmed, crossCheck = CrossChecks.run options request program model first
         let result, reachable = Reachables.run source request program model confirmed
@@ -93,7 +94,7 @@ type Verifier =
         let report =
             { Convert.model source program clock.Elapsed.TotalSeconds result with
                 CrossCheck = crossCheck
-                Reachable = List.toArray reachable
+                Reachable = List.toArray (scenarios @ reachable)
             }
 
         report, Conclusion.withoutVerdicts result.Diagnostics, (request, result)

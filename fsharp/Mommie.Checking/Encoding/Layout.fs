@@ -73,6 +73,8 @@ type Layout(world: World) =
                 yield [| Place.crashed |]
             if plan.Oracle then
                 yield [| Place.oracle |]
+            if world.StageAt >= 0 then
+                yield [| world.StageAt |]
             if not world.Counters.Named.IsEmpty then
                 yield world.Counters.Named |> List.map snd |> Array.ofList
         |]

@@ -14,6 +14,7 @@ let private sharedPlaces (coarse: World) : int[] =
     [|
         yield! [ 0 .. Place.first - 1 ]
         yield! coarse.PublishedAt.Values
+        yield! [ coarse.StageAt ]
         yield! List.map snd coarse.Counters.Named
         for i in coarse.Instances do
             yield! [ i.Base .. i.Base + i.Plan.Node.Variables.Length - 1 ]

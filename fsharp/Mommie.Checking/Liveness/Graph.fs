@@ -150,7 +150,9 @@ let exploreAmong
         machine.Owed(
             state,
             fun d ->
-                checkDue d
+                if not (isInOpening world state) then
+                    checkDue d
+
                 mine.Add(dutyNumber d) |> ignore
         )
 

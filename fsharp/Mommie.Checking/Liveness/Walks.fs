@@ -48,6 +48,8 @@ type Walker(started: Started, placements: (Value * Value) list) =
     let within = bound started (context started)
     let isWithin (state: State) = within (Plain state) = Truth.True
 
+    let hasOpening = started.World.StageAt >= 0
+
     // With the ways to violate the property, which the placement decides.
     let starts =
         [|
@@ -64,8 +66,12 @@ type Walker(started: Started, placements: (Value * Value) list) =
                 if found.Count > 0 then
                     let cases = violations started found[0] formula
 
-                    for s in found do
-                        struct (s, cases)
+                    if hasOpening then
+                        for run in Prefixes.find started placement do
+                            struct (run, cases)
+                    else
+                        for s in found do
+                            struct ([ s ], cases)
         |]
 
     let mutable steps = 0L
@@ -147,15 +153,20 @@ type Walker(started: Started, placements: (Value * Value) list) =
     /// The steps that were taken or looked for.
     member _.Steps = steps
 
+    /// Whether there is a state to set out from.
+    member _.CanStart: bool = starts.Length > 0
+
     /// A walk of so many free steps at most: its states, if it is fair and violates the property.
     member _.Walk(dice: Dice, depth: int) : State list option =
         if starts.Length = 0 then
             None
         else
             let struct (start, (cases, conditions)) = starts[dice.Below starts.Length]
-            let states = List<State>([ start ])
+            let states = List<State>(start)
             let last () = states[states.Count - 1]
-            let free = dice.Below(depth + 1)
+            // A scenario has already led to the interesting part, so short walks are more likely.
+            let most = if hasOpening then depth >>> dice.Below 8 else depth
+            let free = start.Length - 1 + dice.Below(most + 1)
             let mutable going = true
 
             while going && states.Count <= free do
@@ -189,6 +200,7 @@ let find
     while Option.isNone found
           && number < walks
           && walker.Steps < last
+          && walker.CanStart
           && not cancel.IsCancellationRequested do
         found <-
             try

@@ -54,6 +54,7 @@ let named (world: World) : Set<string> =
         | PrincipalAtom n
         | OpaqueAtom(_, n) -> Some n
         | _ -> None)
+    |> Seq.append (Openings.actors world.Model)
     |> Set.ofSeq
 
 /// The sets of values within which nothing tells one from another, each of at least two.

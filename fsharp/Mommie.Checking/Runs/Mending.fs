@@ -45,6 +45,8 @@ let diagnostic (model: string) (v: Trace.Violated) (run: Trace.Trace) (cause: Er
         | "evaluation" -> "MOM4009", $"evaluation error in {v.Property},"
         | "assertion" -> "MOM4010", violated
         | "witness" -> "MOM4025", $"{v.Property} is reached"
+        | "scenario" -> "MOM4025", $"SCENARIO {v.Property} is matched"
+        | "mismatch" -> "MOM4029", $"SCENARIO {v.Property} is stuck"
         | "property" -> "MOM4014", violated
         | _ -> "MOM4008", violated
 
@@ -59,7 +61,7 @@ let diagnostic (model: string) (v: Trace.Violated) (run: Trace.Trace) (cause: Er
         | shown -> " with " + String.concat ", " shown
 
     let make =
-        if v.Kind = "witness" then
+        if v.Kind = "witness" || v.Kind = "scenario" then
             Diagnostic.info
         else
             Diagnostic.error

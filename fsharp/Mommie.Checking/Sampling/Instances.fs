@@ -346,6 +346,7 @@ type Synthesiser(program: Program) =
                     Externs = []
                     ExternFree = false
                     Timely = None
+                    Opening = None
                     Check = invariantNames program
                     Reaches = []
                     Doc = []
@@ -393,6 +394,7 @@ type Synthesiser(program: Program) =
         |> List.map (fun written ->
             { written with
                 Name = name
+                Opening = None
                 Faulty = None
                 Inputs = calls program 3
                 InputsOf = []

@@ -202,6 +202,9 @@ type Decoder(world: World, emitted: Emit.ModelEmission) =
             s[Place.mayCrash] <- setItems (find "mayCrash") |> List.map principalOf |> set
             s[Place.crashed] <- setItems (find "crashed") |> List.map principalOf |> set
 
+        if world.StageAt >= 0 then
+            s[world.StageAt] <- decode TInt (find "stage")
+
         if world.EarlyAt >= 0 then
             s[world.EarlyAt] <- decode TInt (find "early")
 

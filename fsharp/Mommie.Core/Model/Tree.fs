@@ -418,6 +418,71 @@ type TimelyDurations =
         Except: int64
     }
 
+/// What a principal does in a step of a scenario.
+[<RequireQualifiedAccess>]
+type Deed =
+    | Fire of role: string * transition: string
+    | Init of role: string
+    /// a crash or a restart
+    | Fail of FaultKind
+
+/// A step that a scenario admits.
+type Cue =
+    {
+        Actor: string
+        Deed: Deed
+        /// reads the trigger's names, and the state before the step
+        Guard: Expr option
+    }
+
+/// One step of a SCENARIO.
+[<RequireQualifiedAccess>]
+type ScenarioStep =
+    /// any steps, as few as possible
+    | Gap
+    | Expect of Expr
+    /// one of these; an input has a cue for each of its transitions
+    | Take of Cue list
+
+/// A SCENARIO, typed with the names of a MODEL.
+type Scenario =
+    {
+        Title: string
+        /// the name of that MODEL
+        RunsIn: string
+        Outline: (ScenarioStep * Span) list
+        DeclaredAt: Span
+    }
+
+/// One position of a script: a step that one of the cues admits, to a state in which the conditions hold.
+type Beat = { Cues: Cue list; Expects: Expr list }
+
+/// The shortest matches of a scenario for one placement of faults and interpretation of EXTERNs, with its gaps filled in.
+type Script =
+    {
+        Liars: string list
+        /// None: any
+        Crashing: string list option
+        /// None: both interpretations
+        IsAdversarial: bool option
+        /// conditions on the initial state
+        Requires: Expr list
+        Beats: Beat list
+    }
+
+/// What the search for the matches of a START has found.
+type Resolution =
+    {
+        Scripts: Script list
+        /// the placements and interpretations without a match, in words
+        Unmatched: string list
+        /// why the search for one of those stopped early
+        CutShort: string option
+    }
+
+/// A MODEL's `START s`. Until it is resolved, the MODEL has all runs from its initial states.
+type Opening = { Scenario: Scenario; Resolved: Resolution option }
+
 /// A finite instance to check.
 type Model =
     {
@@ -451,6 +516,7 @@ type Model =
         Externs: ExternDefinition list
         ExternFree: bool
         Timely: TimelyDurations option
+        Opening: Opening option
         /// the names to check, in the order of their declarations; default: all
         Check: string list
         /// the same of the REACHABLEs
@@ -480,5 +546,6 @@ type Program =
         Properties: Property list
         /// Only the search for one of them sees it, so they change no other result.
         Reachables: Reachable list
+        Scenarios: Scenario list
         Models: Model list
     }

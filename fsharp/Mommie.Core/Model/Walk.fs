@@ -343,6 +343,17 @@ let program (v: Visitor) (p: Program) : unit =
     List.iter (node v) p.Nodes
     p.Properties |> List.iter (_.Formula >> expr v)
 
+/// The conditions of a MODEL's START.
+let openingExprs (m: Model) : Expr list =
+    [
+        for opening in Option.toList m.Opening do
+            for step, _ in opening.Scenario.Outline do
+                match step with
+                | ScenarioStep.Gap -> ()
+                | ScenarioStep.Expect e -> e
+                | ScenarioStep.Take cues -> yield! List.choose _.Guard cues
+    ]
+
 /// Visits everything in a MODEL.
 let model (v: Visitor) (m: Model) : unit =
     List.map snd m.Constants
@@ -360,6 +371,7 @@ let model (v: Visitor) (m: Model) : unit =
     @ (m.InputsOf |> List.collect (fun (_, only, most) -> [ only; most ]))
     @ List.map snd m.Bounds
     @ m.GlobalBounds
+    @ openingExprs m
     @ (m.Lies |> List.collect _.Conditions)
     @ (m.Externs |> List.map _.Body)
     |> List.iter (expr v)

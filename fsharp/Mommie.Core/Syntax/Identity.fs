@@ -41,6 +41,7 @@ let private running (conditions: Set<string>) (d: Declaration) : Declaration opt
     | Invariant _
     | Property _
     | Reachable _
+    | Scenario _
     | Model _ -> None
 
 /// The SHA-256 of the program's canonical text without comments, properties, MODELs and the named `conditions`, in lower-case

@@ -445,6 +445,8 @@ type ModelItem =
     | RestartsAtMost of Expr * Span
     /// `DUPLICATES AT MOST n;`
     | DuplicatesAtMost of Expr * Span
+    /// `START s;`
+    | StartAt of Name * Span
     /// `DEPTH n;`
     | Depth of Expr * Span
     /// `INT a .. b;`
@@ -459,6 +461,20 @@ type ModelItem =
     | Check of Name list * Span
     /// `LIES X x {{ ... }}`
     | Lies of Name * Name * Constraint list * Span
+
+/// One step of a SCENARIO.
+[<RequireQualifiedAccess>]
+type ScenarioItem =
+    /// `...;`
+    | Gap
+    /// `EXPECT e;`
+    | Expect of Expr
+    /// `p.T WHERE e;`, `p.input(a, b) WHERE e;`
+    | Fire of principal: Name * action: Name * arguments: Expr list option * where: Expr option
+    /// `p.INIT;`
+    | Init of principal: Name
+    /// `CRASH p;`, `RESTART p;`, `AMNESIA p;`
+    | Fail of FaultKind * principal: Name
 
 /// A declaration of the program.
 type Declaration =
@@ -490,6 +506,8 @@ type Declaration =
     | Reachable of Name * Expr * doc: string list * Span
     /// `MODEL n { ... }`
     | Model of Name * ModelItem list * doc: string list * Span
+    /// `SCENARIO n IN model { ... }`
+    | Scenario of Name * model: Name * (ScenarioItem * Span) list * doc: string list * Span
 
 /// `PROGRAM p` and its declarations in the order written.
 type Program =

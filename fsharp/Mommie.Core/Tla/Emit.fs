@@ -66,6 +66,7 @@ let private shape (plan: Plan.Plan) =
 
     plan.LeftOut,
     plan.Crashes,
+    (plan.Model.Opening |> Option.map (fun _ -> plan.Model.Name)),
     plan.Program.Restarts.IsEmpty,
     Restarts.allowsDuplicates plan.Model,
     (plan.Model.Timely |> Option.filter (fun _ -> plan.Live.IsSome)),

@@ -271,17 +271,18 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
             Reachables = reachables
         }
 
-    let models =
+    let models, atoms =
         each (fun d ->
             match d with
             | S.Model(name, items, doc, span) -> Some(Models.model ctx declared name items doc span)
             | _ -> None)
+        |> List.unzip
 
     // Of a program with errors nobody knows what its PUBLISH statements would be.
     if ctx.Diagnostics |> Seq.forall (Diagnostic.isError >> not) then
         unheard ctx nodes
 
-    {
+    let typed: M.Program = {
         Name = p.Name.Text
         Roles = roles
         Constants = constants
@@ -301,8 +302,11 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
         Nodes = nodes
         Properties = properties
         Reachables = reachables
+        Scenarios = []
         Models = models
     }
+
+    Scenarios.attach ctx p atoms typed
 
 /// Diagnostics in the order of their places, each once.
 let private tidy (ds: Diagnostic seq) : Diagnostic list =
@@ -354,6 +358,18 @@ let conditions (p: S.Program) : Set<string> =
     let ctx = context (fst (Declarations.symbols reporter p)) reporter
     functions ctx p |> ignore
     set ctx.Conditions.Keys
+
+/// Types an expression over a state of the MODEL.
+let inModel (p: S.Program) (model: M.Model) (e: S.Expr) : Result<M.Expr, Diagnostic list> =
+    let reporter = Reporter()
+    let ctx = context (fst (Declarations.symbols reporter p)) reporter
+    functions ctx p |> ignore
+    ctx.Diagnostics.Clear()
+    let typed = infer ctx (Scenarios.scopeOf model []) None e
+
+    match tidy ctx.Diagnostics |> List.filter Diagnostic.isError with
+    | [] -> Ok typed
+    | errors -> Error errors
 
 /// Types a closed expression of a deployment, whose principals are names with the types of their roles.
 /// `want` is the type that its place asks for.

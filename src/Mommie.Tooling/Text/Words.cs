@@ -25,17 +25,17 @@ internal static class Words
             _ => "undecided",
         };
 
-    /// <summary>The verdict of a REACHABLE.</summary>
-    internal static string Of(ReachVerdict verdict) =>
-        verdict switch
+    /// <summary>The verdict of a REACHABLE or a SCENARIO.</summary>
+    internal static string Of(ReachReport report) =>
+        report.Verdict switch
         {
-            ReachVerdict.Reached => "reached",
-            ReachVerdict.Unreachable => "unreachable",
+            ReachVerdict.Reached => report.IsScenario ? "matched" : "reached",
+            ReachVerdict.Unreachable => report.IsScenario ? "unmatched" : "unreachable",
             _ => "undecided",
         };
 
     /// <summary>What a recorded run shows of its property.</summary>
-    internal static string Shown(Violation run) => run.Code == "MOM4025" ? "reached" : "violated";
+    internal static string Shown(Violation run) => run.Code switch { "MOM4025" => "reached", "MOM4029" => "stuck", _ => "violated" };
 
     /// <summary><c>proved</c>, <c>refuted</c>, <c>undecided</c>.</summary>
     internal static string Of(ProofVerdict verdict) =>

@@ -100,14 +100,14 @@ let private dueActionsHaveSteps (subject: Subject) : Outcome =
         |> List.map (Graph.explore (fun _ -> false) defaults variantStates started >> inGraph)
         |> combine
 
-    if (answerOf subject).IsNone || subject.Model.Timely.IsSome then
+    if (answerOf subject).IsNone || subject.Model.Timely.IsSome || subject.Model.Opening.IsSome then
         Outcome.Skipped
     else
         within (fun _ -> None) (CoarsePlan.make (planOf allReductions subject.Program)) inMachine
         |> Option.defaultValue Outcome.Skipped
 
-/// Every run can be continued fairly, so `ALWAYS i` holds exactly if `i` is an invariant. Side condition: no TIMELY and no
-/// cut by BOUND, which remove steps.
+/// Every run can be continued fairly, so `ALWAYS i` holds exactly if `i` is an invariant. Side condition: no TIMELY, no START
+/// and no cut by BOUND, which remove steps.
 let private invariantAsProperty (subject: Subject) : Outcome =
     let compare (claim: CloseCalls.Claim) : Outcome =
         let always =
@@ -119,7 +119,7 @@ let private invariantAsProperty (subject: Subject) : Outcome =
         verdictOf (live allReductions subject.Program subject.Model always)
         |> Option.fold (fun _ -> expect (Show.expr subject.Program always.Formula) claim.Holds) Outcome.Skipped
 
-    if (answerOf subject).IsNone || subject.Model.Timely.IsSome || subject.Space.IsCut then
+    if (answerOf subject).IsNone || subject.Model.Timely.IsSome || subject.Model.Opening.IsSome || subject.Space.IsCut then
         Outcome.Skipped
     else
         subject.Claims |> List.distinctBy _.Holds |> List.map compare |> combine

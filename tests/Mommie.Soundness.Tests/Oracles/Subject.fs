@@ -95,8 +95,16 @@ let subjectStates: int = 200
 let variantStates: int = 400
 
 /// The program as a subject, unless it is ill-formed or too large.
-let ofProgram (program: Program) : Subject option =
+let ofProgram (written: Program) : Subject option =
     let recorder = Coverage.Recorder()
+    let options = { defaults with MaxStates = Some(int64 subjectStates) }
+
+    // A START that is undecided, or that has no match, leaves no state.
+    let program =
+        match fst (Mommie.Checking.Scenarios.Resolving.resolve options written written.Models.Head) with
+        | { Opening = Some({ Resolved = Some({ CutShort = Some _ } as found) } as opening) } as model ->
+            { written with Models = [ { model with Opening = Some { opening with Resolved = Some { found with Scripts = [] } } } ] }
+        | model -> { written with Models = [ model ] }
 
     Plan.make Plan.stateReductions program program.Models.Head
     |> explore recorder.Observe subjectStates

@@ -1,4 +1,4 @@
-/// Adds restarts and duplicates to the text of a generated program. Its choices leave the rest of a seed's program as it is.
+/// Adds restarts, duplicates and a START to the text of a generated program. Its choices leave the rest of a seed's program as it is.
 module internal Mommie.Testing.Random.Disruptions
 
 open System.Text.RegularExpressions
@@ -33,18 +33,39 @@ let private withRestarts (choices: Choices) (schema: Schema) (text: string) : st
         .Replace("MODEL m {", $"FAULTS {{ {clauses} }}\nMODEL m {{")
     |> withItem (choices.Weighted [ 6, ""; 2, "RESTARTS AT MOST 2;"; 1, "RESTARTS AT MOST LIMIT;" ])
 
-/// The program, for some seeds with restarts, duplicates or both.
+let private withStart (choices: Choices) (schema: Schema) (text: string) : string =
+    let step () : string =
+        let role, variables = choices.Pick schema.Nodes
+        let actor = choices.Pick (roleOf schema role).Members
+        let node = Regex.Match(text, $@"^NODE {role} .*?^}}", RegexOptions.Multiline ||| RegexOptions.Singleline).Value
+        let transition = choices.Pick [ for found in Regex.Matches(node, @"^TRANSITION (\w+)(.*?)@@", RegexOptions.Multiline) -> found ]
+        let flag = $"""{choices.Pick [ ""; "!" ]}{actor}.{fst (List.last variables)}"""
+        let picked = Regex.Match(transition.Groups[2].Value, @"FOR (Bool|Int) (\w+)")
+        let chosen = picked.Groups[2].Value + (if picked.Groups[1].Value = "Int" then " > 0" else "")
+
+        let faults =
+            [ for found in Regex.Matches(text, $@"\b{(roleOf schema role).Set} (CRASH|RESTART|AMNESIA)") -> $"{found.Groups[1].Value} {actor};" ]
+
+        choices.Weighted
+            [
+                6, $"{actor}.{transition.Groups[1].Value};"
+                2, $"{actor}.{transition.Groups[1].Value} WHERE {(if picked.Success then chosen else flag)};"
+                2, $"EXPECT {flag};"
+                for fault in faults do
+                    3, fault
+            ]
+
+    let steps = [ for _ in 0 .. choices.Below 2 -> (if choices.Chance 70 then "...; " else "") + step () ]
+    withItem "START s;" text + $"""{'\n'}SCENARIO s IN m {{ {String.concat " " steps} }}"""
+
+/// The program, for some seeds with restarts, duplicates, a START, or several of these.
 let add (seed: int) (schema: Schema) (text: string) : string =
     let choices = Choices(~~~seed * 31)
 
-    let restarting =
-        if choices.Chance 22 then
-            withRestarts choices schema text
-        else
-            text
+    let sometimes (percent: int) (change: string -> string) (program: string) : string =
+        if choices.Chance percent then change program else program
 
-    if choices.Chance 12 then
-        restarting
-        |> withItem (choices.Weighted [ 4, "DUPLICATES AT MOST 1;"; 1, "DUPLICATES AT MOST 2;" ])
-    else
-        restarting
+    text
+    |> sometimes 22 (withRestarts choices schema)
+    |> sometimes 12 (withItem (choices.Weighted [ 4, "DUPLICATES AT MOST 1;"; 1, "DUPLICATES AT MOST 2;" ]))
+    |> sometimes 14 (withStart choices schema)

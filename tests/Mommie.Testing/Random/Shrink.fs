@@ -102,6 +102,7 @@ let private simplerModels (m: Model) : Model list =
         { m with GlobalBounds = [] }
         { m with Lies = [] }
         { m with Timely = None }
+        { m with Opening = None }
         { m with MostRestarts = None }
         { m with MostDuplicates = None }
         { m with Faulty = None }

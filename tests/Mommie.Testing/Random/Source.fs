@@ -143,6 +143,7 @@ let private model (program: Program) (m: Model) : string =
         for _, input, e in List.distinctBy (fun (_, input, _) -> input) m.Inputs -> $"INPUT {input} AT MOST {show e};"
         for input, only, e in m.InputsOf -> $"INPUT {input} AT MOST {show e} FOR {show only};"
         for e in Option.toList m.Longest -> $"SEQ AT MOST {show e};"
+        for o in Option.toList m.Opening -> $"START {o.Scenario.Title};"
         for e in Option.toList m.MostRestarts -> $"RESTARTS AT MOST {show e};"
         for e in Option.toList m.MostDuplicates -> $"DUPLICATES AT MOST {show e};"
         for e in Option.toList m.Deepest -> $"DEPTH {show e};"
@@ -175,6 +176,21 @@ let private fault (program: Program) (f: Fault) : string =
     let most = f.AtMost |> Option.fold (fun _ e -> " AT MOST " + Show.expr program e) ""
     $"""{setOf program f.Role} {Mommie.Core.Syntax.Spelling.faultName f.Kind}{most};"""
 
+let private scenario (program: Program) (s: Scenario) : string =
+    let step (s: ScenarioStep) : string =
+        match s with
+        | ScenarioStep.Gap -> "...;"
+        | ScenarioStep.Expect e -> $"EXPECT {Show.expr program e};"
+        | ScenarioStep.Take cues ->
+            let where = cues.Head.Guard |> Option.fold (fun _ e -> " WHERE " + Show.expr program e) ""
+
+            match cues.Head.Deed with
+            | Deed.Fire(_, name) -> $"{cues.Head.Actor}.{name}{where};"
+            | Deed.Init _ -> $"{cues.Head.Actor}.INIT;"
+            | Deed.Fail kind -> $"{Mommie.Core.Syntax.Spelling.faultName kind} {cues.Head.Actor};"
+
+    $"""SCENARIO {s.Title} IN {s.RunsIn} {{ {s.Outline |> List.map (fst >> step) |> String.concat " "} }}"""
+
 let private write (extracts: bool) (program: Program) : string =
     [
         yield $"PROGRAM {program.Name}"
@@ -198,6 +214,7 @@ let private write (extracts: bool) (program: Program) : string =
         yield! List.map (property program) program.Properties
         for r in program.Reachables -> $"REACHABLE {r.Name} : {Show.expr program r.Condition}"
         yield! List.map (model program) program.Models
+        for o in List.choose _.Opening program.Models -> scenario program o.Scenario
     ]
     |> String.concat "\n"
 

@@ -128,6 +128,7 @@ let private declaration (d: Declaration) : Symbol list =
     | Invariant(name, _, _, span) -> [ symbol NameKind.Property "INVARIANT" span name [] ]
     | Reachable(name, _, _, span) -> [ symbol NameKind.Property "REACHABLE" span name [] ]
     | Property(name, _, _, _, _, span) -> [ symbol NameKind.Property "PROPERTY" span name [] ]
+    | Scenario(name, within, _, _, span) -> [ symbol NameKind.Property $"SCENARIO IN {within.Text}" span name [] ]
     | Model(name, _, _, span) -> [ symbol NameKind.Model "" span name [] ]
     | Assume _
     | Faults _ -> []
@@ -206,6 +207,7 @@ let documentation (p: Program) : (Span * string list) list =
         | Record(name, _, doc, _)
         | Invariant(name, _, doc, _)
         | Reachable(name, _, doc, _)
+        | Scenario(name, _, _, doc, _)
         | Property(name, _, _, _, doc, _)
         | Model(name, _, doc, _) -> [ name.Span, doc ]
         | FunctionDeclaration f -> [ f.Name.Span, f.Doc ]

@@ -205,7 +205,7 @@ let mayDuplicate (plan: Plan) (t: TransitionPlan) : bool =
 
 /// Whether the state has counters that several nodes change. The reductions that need independent nodes are then off.
 let sharesCounters (plan: Plan) : bool =
-    not plan.Program.Restarts.IsEmpty || Restarts.allowsDuplicates plan.Model
+    not plan.Program.Restarts.IsEmpty || Restarts.allowsDuplicates plan.Model || plan.Model.Opening.IsSome
 
 let private calls (n: Node) =
     Walk.nodeStatements n
@@ -306,6 +306,7 @@ let private nodePlan
     (cite: CitePlan.CitePlan)
     (reductions: Set<Reduction>)
     isDefined
+    (model: Model)
     (program: Program)
     (kinds: Map<string, ExternKind>)
     node
@@ -377,8 +378,8 @@ let private nodePlan
                 Memory =
                     if reductions.Contains Refraction || t.On.IsSome || isPeriodic t then
                         match Refraction.memory isDefined program node t with
-                        // Firing again changes nothing, but it would be enabled for ever.
-                        | Refraction.Memory.Idempotent when live -> Refraction.Memory.Kept
+                        // Firing again changes nothing, but it would be enabled for ever, or match a step of a scenario.
+                        | Refraction.Memory.Idempotent when live || Openings.mayFire model node.Role t.Name -> Refraction.Memory.Kept
                         | memory -> memory
                     else
                         Refraction.Memory.Kept
@@ -666,7 +667,7 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
             @ (program.Functions |> List.map (fun f -> expressionCalls f.Body))
             @ (invariants @ Option.toList live |> List.map (fun p -> expressionCalls p.Formula))
             @ (model.Bounds |> List.map (snd >> expressionCalls))
-            @ (model.GlobalBounds |> List.map expressionCalls)
+            @ (model.GlobalBounds @ Walk.openingExprs model |> List.map expressionCalls)
             @ (model.Lies |> List.collect _.Conditions |> List.map expressionCalls)
         )
 
@@ -689,7 +690,7 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
 
     let nodes =
         program.Nodes
-        |> List.map (nodePlan live.IsSome retire cite reductions isDefined program kinds)
+        |> List.map (nodePlan live.IsSome retire cite reductions isDefined model program kinds)
 
     let looked = nodes |> List.map (fun (_, l, _) -> l) |> Set.unionMany
 
@@ -754,7 +755,7 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
             n
 
     let readsCorrect =
-        (Reads.inProgram program (List.map (fun (p: Property) -> p.Formula) invariants @ model.GlobalBounds)).Contains
+        (Reads.inProgram program (List.map (fun (p: Property) -> p.Formula) invariants @ model.GlobalBounds @ Walk.openingExprs model)).Contains
             Reads.Source.Correct
 
     {
@@ -765,7 +766,7 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
         Strings = strings written
         Byzantine = byzantine
         Crashes =
-            (readsCorrect || not (reductions.Contains Crash))
+            (readsCorrect || Openings.crashes model || not (reductions.Contains Crash))
             && program.Faults
                |> List.exists (fun (f: Mommie.Core.Model.Tree.Fault) -> f.Kind = FaultKind.Crash)
         Externs = externs
@@ -785,6 +786,7 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
         Temporal = temporal
         Bounds =
             bounds model byzantine externs junk
+            @ Openings.describe model
             @ SkippedChecks.describe written
             @ describe leftOut
         Limits =

@@ -268,6 +268,7 @@ let private modelItem (item: ModelItem) : Doc =
     | SeqAtMost(e, _) -> Concat [ Text "SEQ AT MOST "; expr e; Text ";" ]
     | RestartsAtMost(e, _) -> Concat [ Text "RESTARTS AT MOST "; expr e; Text ";" ]
     | DuplicatesAtMost(e, _) -> Concat [ Text "DUPLICATES AT MOST "; expr e; Text ";" ]
+    | StartAt(n, _) -> Text("START " + n.Text + ";")
     | Depth(e, _) -> Concat [ Text "DEPTH "; expr e; Text ";" ]
     | IntRange(e, _) -> Concat [ Text "INT "; setExpr e; Text ";" ]
     | ExternFree _ -> Text "EXTERN FREE;"
@@ -322,6 +323,35 @@ let private extern' kind (result: TypeExpr option) (n: Name) ps : Doc =
 let private claim (head: string) (e: Expr) : Doc =
     Group(Concat [ Text(head + " :"); nest (Concat [ Line; expr e ]) ])
 
+let private scenarioItem (item: ScenarioItem) : Doc =
+    match item with
+    | ScenarioItem.Gap -> Text "...;"
+    | ScenarioItem.Expect e -> Concat [ Text "EXPECT "; nest (expr e); Text ";" ]
+    | ScenarioItem.Init p -> Text(p.Text + ".INIT;")
+    | ScenarioItem.Fail(kind, p) -> Text(Spelling.faultName kind + " " + p.Text + ";")
+    | ScenarioItem.Fire(p, action, given, where) ->
+        Concat
+            [
+                Text(p.Text + "." + action.Text)
+                yield! Option.toList given |> List.map arguments
+                for e in Option.toList where do
+                    Concat [ Text " WHERE "; nest (expr e) ]
+                Text ";"
+            ]
+
+let private scenario (head: string) (items: ScenarioItem list) : Doc =
+    // A gap shares the line of the step that it leads to.
+    let separators = items |> List.map (fun item -> if item.IsGap then Text " " else HardLine)
+
+    let steps =
+        List.zip (List.truncate items.Length (HardLine :: separators)) items
+        |> List.collect (fun (before, item) -> [ before; scenarioItem item ])
+
+    if items.IsEmpty then
+        Text(head + " { }")
+    else
+        Concat [ Text(head + " {"); nest (Concat steps); HardLine; Text "}" ]
+
 let private declaration (d: Declaration) : Doc =
     match d with
     | Role(t, set, parent, doc, _) ->
@@ -367,6 +397,7 @@ let private declaration (d: Declaration) : Doc =
                 " EVENTUALLY TIMELY " + names timely
 
         claim ("PROPERTY " + n.Text + fair + timely) e |> documented doc
+    | Scenario(n, within, steps, doc, _) -> scenario $"SCENARIO {n.Text} IN {within.Text}" (List.map fst steps) |> documented doc
     | Model(n, items, doc, _) ->
         let head = "MODEL " + n.Text + " {"
 
@@ -399,6 +430,7 @@ let private groupOf (d: Declaration) =
     | Reachable _
     | Property _ -> 9
     | Node _ -> 10
+    | Scenario _
     | Model _ -> 11
 
 let private gap a b =

@@ -184,8 +184,8 @@ let entries: CatalogueEntry list =
             "model-checking.md, Reachability"
         entry
             "MOM4025"
-            "REACHABLE is reached"
-            "The trace is a witness: its last state satisfies the condition."
+            "REACHABLE is reached, or SCENARIO is matched"
+            "The trace is a witness: its last state satisfies the condition, or it matches the scenario."
             "mommie verify P.mommie --trace traces"
             "model-checking.md, Reachability"
         entry
@@ -208,6 +208,13 @@ let entries: CatalogueEntry list =
              therefore has no effect, and the MODEL misses what a second copy would do to a hand-written receiver."
             "TRANSITION Retry AFTER timeout @@{ PUBLISH [ME, S, NOONE] Request(stamp); @@}"
             "language.md, Duplicates"
+        entry
+            "MOM4029"
+            "no run matches a SCENARIO"
+            "The report shows the longest prefix that some run matches, and why the next step is impossible there. \
+             It is a warning, and the verdict undecided, if the search of a gap stopped early."
+            "SCENARIO s IN m { r1.Lead; }   where Lead needs votes"
+            "model-checking.md, Scenarios"
         entry
             "MOM4030"
             "cannot resume from checkpoint"

@@ -179,6 +179,10 @@ let private models =
             "EXCEPT needs a number",
             "In a MODEL's TIMELY line, EXCEPT takes an integer literal: how many timeouts of a run may expire early.",
             "PROGRAM P\nROLE Node N;\nDURATION d;\nMODEL m { N = {a, b}; TIMELY d EXCEPT 1 + 1; }"
+            "MOM2615",
+            "impossible step in a SCENARIO",
+            "A step names a principal of the MODEL and one of its transitions or inputs, or a fault that FAULTS allows it.",
+            "PROGRAM P\nROLE Node N;\nMODEL m { N = {a, b}; }\nSCENARIO s IN m { RESTART a; }"
         ]
 
 let private warnings =

@@ -63,6 +63,16 @@ let private isEventuallyTimely (e: Emission) (t: Transition) : bool =
     t.Delay
     |> Option.exists (fun d -> List.contains d.Duration e.Plan.Live.Value.Property.Timely)
 
+/// One form of a transition's action.
+let private firing
+    (e: Emission)
+    (all: string list)
+    (form: Emission -> string list -> Plan.NodePlan -> Plan.TransitionPlan -> Definition)
+    (n: Plan.NodePlan)
+    (t: Plan.TransitionPlan)
+    : Definition =
+    Staging.staged e (Deed.Fire(n.Node.Role, t.Transition.Name)) (Expiry.variablesOf e all t) (fun own -> form e own n t)
+
 let private lasting (e: Emission) all (n: Plan.NodePlan) (start: Definition list) (actions: Definition list) : Lasting =
     match e.Plan.Live with
     | None ->
@@ -107,7 +117,7 @@ let private lasting (e: Emission) all (n: Plan.NodePlan) (start: Definition list
                 |> List.filter (fun (t, _) ->
                     isEventuallyTimely e t.Transition || Timeouts.isTimely e.Plan t.Transition)
                 |> List.map (fun (t, action) ->
-                    t.Transition, (action.Name, Actions.timely e (Expiry.variablesOf e all t) n t))
+                    t.Transition, (action.Name, firing e all Actions.timely n t))
             Idle = List.choose id idle
         }
 
@@ -123,11 +133,11 @@ type private NodeDefinitions =
 let private nodeDefinitions (e: Emission) (all: string list) (n: Plan.NodePlan) : NodeDefinitions =
     let functions = n.Node.Functions |> List.map (nodeFunctionDefinition e n.Node.Role)
 
-    let start = n.Node.Init |> Option.map (Actions.initial e all n) |> Option.toList
+    let start = [ for body in Option.toList n.Node.Init -> Staging.staged e (Deed.Init n.Node.Role) all (fun own -> Actions.initial e own n body) ]
 
     let actions =
         n.Transitions
-        |> List.map (fun t -> Actions.transition e (Expiry.variablesOf e all t) n t)
+        |> List.map (firing e all Actions.transition n)
 
     {
         Helpers = functions
@@ -161,10 +171,8 @@ let private stepsOf (nodes: NodeDefinitions list) : (string * string) list =
        |> List.collect _.Lasting.Steps
        |> List.map (fun s -> s.Role, s.Definition.Name))
 
-let private crashAction (e: Emission) (all: string list) : Unit list =
-    e.Names.StartDefinition()
-
-    if e.Plan.Crashes then
+let private crashAction (e: Emission) (all: string list) : Definition =
+        e.Names.StartDefinition()
         let self = e.Names.Fresh "self"
         let crashed = stateName e "crashed"
 
@@ -193,9 +201,7 @@ let private crashAction (e: Emission) (all: string list) : Unit list =
                         If(equal (Name node) (Name self), Set [], at p (Name node))
                     )))
 
-        [
-            Unit.Define
-                { define
+        { define
                       (named e "crash action" "Crash")
                       [ self ]
                       (conj
@@ -208,9 +214,6 @@ let private crashAction (e: Emission) (all: string list) : Unit list =
                           ]) with
                     Comments = [ "A principal stops for good." ]
                 }
-        ]
-    else
-        []
 
 let private initialState (variables: StateVariable list) : Definition =
     define
@@ -254,10 +257,14 @@ let private timelyStep
 let specification (e: Emission) (variables: StateVariable list) : Unit list =
     let all = variables |> List.map _.Name
     let nodes = e.Plan.Nodes |> List.map (nodeDefinitions e all)
-    let crash = crashAction e all
+
+    let fault (kind: Mommie.Core.Syntax.Tree.FaultKind) (action: string list -> Definition) : Unit =
+        Unit.Define(Staging.staged e (Deed.Fail kind) all action)
+
+    let crash = [ if e.Plan.Crashes then fault Mommie.Core.Syntax.Tree.FaultKind.Crash (crashAction e) ]
 
     let restarts =
-        RestartActions.kinds e |> List.map (RestartActions.action e all >> Unit.Define)
+        RestartActions.kinds e |> List.map (fun kind -> fault kind (fun own -> RestartActions.action e own kind))
 
     let steps = stepsOf nodes
 
@@ -286,6 +293,7 @@ let specification (e: Emission) (variables: StateVariable list) : Unit list =
         [
             yield Name "Init"
             yield Prefix("[]", Square(Name "Next", Name "vars"))
+            yield! Staging.fairness e
             for d in fair do
                 yield Name d.Name
             for d in timelyNext do
@@ -293,6 +301,7 @@ let specification (e: Emission) (variables: StateVariable list) : Unit list =
         ]
 
     [ Heading [ "The first state." ]; Unit.Define(initialState variables) ]
+    @ section "START." (List.map Unit.Define (Staging.advance e))
     @ List.collect nodeSection nodes
     @ section "Faults." (crash @ restarts)
     @ section "TIMELY: timeouts wait until the system is idle." (List.map Unit.Define expiry)

@@ -252,6 +252,7 @@ let private preamble (e: Emission) : string list =
 let build (e: Emission) (invariants: Property list) (name: string) : Module =
     // Translation allocates names and demands operators, so the order of these steps shows in the output.
     allocate e
+    let atoms = Staging.atoms e
     e.Names.StartDefinition()
     let variables = variablesOf e
     let all = variables |> List.map _.Name
@@ -286,6 +287,7 @@ let build (e: Emission) (invariants: Property list) (name: string) : Module =
                 constants
                 @ demandedConstants e
                 @ lies
+                @ [ for atom in atoms -> declared atom 0 "named by the MODEL" ]
                 @ [ declared "ANYONE" 0 "the top of the auditor sets" ]
             )
             Variables(variables |> List.map (fun v -> declared v.Name 0 v.Comment))

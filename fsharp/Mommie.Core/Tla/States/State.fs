@@ -221,4 +221,8 @@ let stateVariables (e: Emission) : StateVariable list =
                      ))
 
             yield variable "crashed" "the principals that have crashed" (Set [])
+
+        if Staging.isStaged e then
+            e.Names.StartDefinition()
+            yield chosen "stage" "the position in the scenario of START; 0 after it" (Staging.initial e)
     ]

@@ -158,8 +158,8 @@ let private bindings (ctx: Context) (d: Declared) (items: S.ModelItem list) =
                 bound
         | _ -> bound)
 
-/// Types a MODEL.
-let model (ctx: Context) (d: Declared) (name: S.Name) (items: S.ModelItem list) doc (span: Span) : M.Model =
+/// Types a MODEL but for its START. Also returns its own names.
+let model (ctx: Context) (d: Declared) (name: S.Name) (items: S.ModelItem list) doc (span: Span) : M.Model * Map<string, Atom * Span> =
     let bound' = bindings ctx d items
     missing ctx name d bound'
     let principals, carriers, names = ModelNames.atoms ctx d.Roles d.Opaque bound'
@@ -403,8 +403,10 @@ let model (ctx: Context) (d: Declared) (name: S.Name) (items: S.ModelItem list) 
                 | S.Timely(durations, except, at) -> Some(ModelItems.timely ctx durations except, at)
                 | _ -> None)
             |> once ctx "TIMELY"
+        Opening = None
         Check = d.Properties |> List.map _.Name |> List.filter isAsked
         Reaches = d.Reachables |> List.map _.Name |> List.filter isAsked
         Doc = doc
         Span = span
-    }
+    },
+    names

@@ -33,6 +33,7 @@ let private globalsOf (d: S.Declaration) : (S.Name * Global) list =
     | S.Node _
     | S.Invariant _
     | S.Reachable _
+    | S.Scenario _
     | S.Property _
     | S.Model _ -> []
 
@@ -93,6 +94,7 @@ let private typed (report: Reporter) (p: S.Program) (names: Map<string, Global *
         | S.Node _
         | S.Invariant _
         | S.Reachable _
+        | S.Scenario _
         | S.Property _
         | S.Model _ -> globals)
 
@@ -349,6 +351,11 @@ let symbols (report: Reporter) (p: S.Program) : Symbols * (S.NodeDeclaration * N
         | S.Invariant(name, _, _, _)
         | S.Reachable(name, _, _, _)
         | S.Property(name, _, _, _, _, _) -> Some name
+        | _ -> None)
+
+    labels "a SCENARIO" (fun d ->
+        match d with
+        | S.Scenario(name, _, _, _, _) -> Some name
         | _ -> None)
 
     labels "a MODEL" (fun d ->

@@ -94,6 +94,7 @@ let private model (given: Given) : Model =
         Externs = []
         ExternFree = true
         Timely = None
+        Opening = None
         Check = []
         Reaches = []
         Doc = []

@@ -94,8 +94,9 @@ internal static class TraceOutput
     private static IEnumerable<(string Name, Violation Run)> Witnesses(VerifyReport report) =>
         from model in report.Models
         from reached in model.Reachable
-        where reached.Witness is not null
-        select ($"{model.Name}-{reached.Name}", reached.Witness);
+        let run = reached.Witness ?? reached.Prefix
+        where run is not null
+        select ($"{model.Name}-{(reached.IsScenario ? "scenario-" : "")}{reached.Name}", run);
 
     // Violations whose runs are known.
     private static List<(string Model, Violation Violation)> Violated(VerifyReport report) =>

@@ -293,15 +293,22 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         Strings(json, "vacuous", m.Vacuous);
         if (m.CrossCheck is { } crossCheck)
             CrossCheckJson.Write(json, crossCheck);
-        if (m.Reachable.Count > 0)
-            List(json, "reachable", m.Reachable, r => WriteReachable(json, r));
+        foreach (var kind in m.Reachable.GroupBy(r => r.IsScenario ? "scenarios" : "reachable"))
+            List(json, kind.Key, [.. kind], r => WriteReachable(json, r));
     }
 
     private static void WriteReachable(Utf8JsonWriter json, ReachReport r)
     {
         json.WriteString("name", r.Name);
-        json.WriteString("verdict", Words.Of(r.Verdict));
+        json.WriteString("verdict", Words.Of(r));
         json.WriteString("message", r.Diagnostic.Message);
+        if (r.Prefix is not null)
+        {
+            json.WriteStartObject("prefix");
+            WriteViolation(json, r.Prefix);
+            json.WriteEndObject();
+        }
+
         if (r.Witness is null)
         {
             json.WriteNull("witness");

@@ -148,16 +148,17 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
         }
 
         table.Write(output, style);
-        WriteReachable(models);
+        WriteReachable(models, scenarios: true);
+        WriteReachable(models, scenarios: false);
     }
 
-    private void WriteReachable(IReadOnlyList<ModelReport> models)
+    private void WriteReachable(IReadOnlyList<ModelReport> models, bool scenarios)
     {
-        if (models.All(m => m.Reachable.Count == 0))
+        if (!models.SelectMany(m => m.Reachable).Any(r => r.IsScenario == scenarios))
             return;
-        var table = new Table("REACHABLE", "verdict", "MODEL", "depth>");
+        var table = new Table(scenarios ? "SCENARIO" : "REACHABLE", "verdict", "MODEL", "depth>");
         foreach (var m in models)
-        foreach (var r in m.Reachable)
+        foreach (var r in m.Reachable.Where(r => r.IsScenario == scenarios))
         {
             Func<string, string> colour = r.Verdict switch
             {
@@ -166,7 +167,7 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
                 _ => style.Doubtful,
             };
             var depth = r.Witness is { } run ? Words.Number(run.TraceLength) : "";
-            table.Add([r.Name, Words.Of(r.Verdict), m.Name, depth], 1, colour);
+            table.Add([r.Name, Words.Of(r), m.Name, depth], 1, colour);
         }
 
         table.Write(output, style);
@@ -178,6 +179,12 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
             WriteViolation(model.Violated);
         foreach (var missed in model.Reachable.Where(r => r.Witness is null))
         {
+            if (missed.Prefix is { } prefix)
+            {
+                WriteViolation(prefix, missed.Diagnostic);
+                continue;
+            }
+
             diagnostics.Write(missed.Diagnostic);
             output.WriteLine();
         }
@@ -195,9 +202,9 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
     }
 
     /// <summary>A violation and its counterexample.</summary>
-    internal void WriteViolation(Violation v)
+    internal void WriteViolation(Violation v, Diagnostic? headline = null)
     {
-        diagnostics.Write(v.Diagnostic);
+        diagnostics.Write(headline ?? v.Diagnostic);
         output.WriteLine($"  the run, {Words.Count(v.TraceLength, "step")}:");
         WriteRun(v);
     }

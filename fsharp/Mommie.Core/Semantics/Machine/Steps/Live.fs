@@ -68,6 +68,7 @@ type LiveMachine(started: Started) =
     let triggers = firing.Triggers Reading.Live
     let owed = firing.Triggers Reading.Held
     let forms = lieForms started
+    let guide = Guiding.Guide(started, firing)
     let restarter = Restarting.Restarter started
     let restarts: StepId list[] = Array.init world.Instances.Length restarter.Moves
 
@@ -566,7 +567,14 @@ type LiveMachine(started: Started) =
     member _.Details = firing.Details
 
     /// Visits every successor of the state, duplicates included.
-    member _.Successors(state: State, visit: MoveVisit) =
+    member this.Successors(state: State, visit: MoveVisit) : unit =
+        let guided (move: Move) (next: State) (failure: Failure option) : unit =
+            if guide.Advances(move.Id, Plain state, (if failure.IsSome then null else Plain next)) then
+                visit.Invoke(move, next, failure)
+
+        this.Unguided(state, (if isInOpening world state then MoveVisit guided else visit))
+
+    member private _.Unguided(state: State, visit: MoveVisit) =
         let busy = plan.Model.Timely.IsSome && isBusy state
 
         world.Instances
@@ -628,6 +636,10 @@ type LiveMachine(started: Started) =
 
     /// What is owed in the state: each a fair run does, unless it comes to a state in which it is not owed. Raises `NoValue` where a condition has none.
     member _.Owed(state: State, visit: Duty -> unit) =
+        // No step does this, so no fair run stops within the scenario of its START.
+        if isInOpening world state then
+            visit (duty Trace.StepKind.Drop 0 -1 nil)
+
         for index, instance in Array.indexed world.Instances do
             if isRunning state instance then
                 if awaitsInit state instance then

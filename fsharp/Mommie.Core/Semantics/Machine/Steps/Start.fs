@@ -355,6 +355,25 @@ let private pureArguments (world: World) (e: Extern) =
 /// `visit` of `initial` raises it to be shown no more.
 exception Enough
 
+/// Sets the stage of an initial state. False if the START has no match from it.
+let private opens (started: Started) : State -> bool =
+    let entries = Openings.entries started.World.Model
+
+    let are (principals: Value) (names: string list) : bool =
+        Value.Same(principals, set [ for name in names -> started.World.ByName[name] ])
+
+    fun s ->
+        let applies (script: Script, _: int) : bool =
+            are s[Place.byz] script.Liars
+            && Option.forall (are s[Place.mayCrash]) script.Crashing
+            && Option.forall ((=) (isTrue s[Place.adversarial])) script.IsAdversarial
+
+        match List.tryFind applies entries with
+        | Some(script, stage) ->
+            s[started.World.StageAt] <- ofInt (int64 stage)
+            script.Requires |> List.forall (closed started.Compiler started.Liar s >> isTrue)
+        | None -> started.World.StageAt < 0
+
 /// As `initial`, in a context that may know what the application has answered.
 let initialIn (ctx: Context) (started: Started) (placements: (Value * Value) list) (visit: State -> unit) =
     let world = started.World
@@ -384,6 +403,7 @@ let initialIn (ctx: Context) (started: Started) (placements: (Value * Value) lis
         | Interpreted, Some(TOpaque o) when isTrue adversarial -> Universe.twoValues o
         | _ -> [||]
 
+    let isOpening = opens started
     let interpretations = if plan.Externs then [ no; yes ] else [ no ]
 
     for adversarial in interpretations do
@@ -449,7 +469,8 @@ let initialIn (ctx: Context) (started: Started) (placements: (Value * Value) lis
                             ctx.Frame <- Array.zeroCreate (max scope.Size 1)
                             codes |> Array.iteri (fun k code -> s[i.Base + k] <- code ctx)
 
-                    visit s)
+                    if isOpening s then
+                        visit s)
     with Enough ->
         ()
 

@@ -24,6 +24,7 @@ type Machine(started: Started) =
     let plan = world.Plan
     let firing = Firing started
     let ctx = firing.Context
+    let guide = Guiding.Guide(started, firing)
     let restarter = Restarting.Restarter started
     let deliver = plan.Reductions.Contains Deliver
     let liesAvailable = plan.Reductions.Contains Lies
@@ -328,7 +329,17 @@ type Machine(started: Started) =
         with set (v: bool) = enough <- v
 
     /// Visits every successor of the state by one of `Moves`, duplicates included.
-    member _.Move(move: StepId, state: View, visit: ViewVisit) =
+    member this.Move(move: StepId, state: View, visit: ViewVisit) : unit =
+        let guided (id: StepId) (next: View) (failure: Failure option) : unit =
+            if guide.Advances(id, state, next) then
+                visit.Invoke(id, next, failure)
+
+        if world.StageAt < 0 then
+            this.Unguided(move, state, visit)
+        elif guide.Admits(move, state) then
+            this.Unguided(move, state, ViewVisit guided)
+
+    member private _.Unguided(move: StepId, state: View, visit: ViewVisit) =
         enough <- false
 
         if move.Kind = Trace.StepKind.Lie then

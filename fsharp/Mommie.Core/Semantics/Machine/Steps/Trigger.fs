@@ -133,6 +133,7 @@ let private demand (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: i
     let read =
         rest
         @ List.collect Walk.patternExprs (transition.When @ Option.toList transition.Unless)
+        @ Walk.openingExprs compiler.World.Model
         @ (transition.Picks |> List.map _.Source)
         @ Walk.visited (fun visitor -> List.iter (Walk.statement visitor) transition.Body)
         @ (transition.Delay |> Option.bind _.Times |> Option.toList)

@@ -158,6 +158,8 @@ type World =
         /// the place of the count of timeouts that expired early (see `Timeouts`), or -1
         EarlyAt: int
         Counters: CounterPlaces
+        /// the place of the position in the scripts of a resolved START (see `Openings`), or -1
+        StageAt: int
         /// the number of components of a state that count; behind them stand the statements retired, where the program has RETIRE
         Counted: int
         /// the number of all components
@@ -170,6 +172,9 @@ type World =
 
 /// Whether the principal is Byzantine in the state.
 let isByzantine (s: State) (p: Value) = contains s[Place.byz] p
+
+/// Whether the run has yet to finish the scenario of its START.
+let isInOpening (world: World) (s: State) : bool = world.StageAt >= 0 && s[world.StageAt].Number > 0L
 
 /// Takes the places of the citations that are state.
 let private placeCitations (take: unit -> int) (live: Liveness) : CitationPlaces list =
@@ -245,6 +250,7 @@ let make (plan: Plan) : World =
     let citedAt = plan.Live |> Option.toList |> List.collect (placeCitations take)
     let earlyAt = if Timeouts.allowsEarly plan then take () else -1
     let counters = placeCounters take plan
+    let stageAt = if (Openings.resolution model).IsSome then take () else -1
 
     let queued input =
         match plan.Live with
@@ -355,6 +361,7 @@ let make (plan: Plan) : World =
         CitedAt = citedAt
         EarlyAt = earlyAt
         Counters = counters
+        StageAt = stageAt
         Counted = counted
         Size = next
         Retires = retires

@@ -290,6 +290,7 @@ let private modelItem: P<ModelItem> =
 
     let depth = spannedItem' (word "DEPTH") expr Depth
 
+    let start = spannedItem' (word "START") name StartAt
     let restarts = spannedItem' (word "RESTARTS") atMost RestartsAtMost
     let duplicates = spannedItem' (word "DUPLICATES") atMost DuplicatesAtMost
 
@@ -315,6 +316,7 @@ let private modelItem: P<ModelItem> =
             | _ when peekText s = "DEPTH" -> depth s
             | _ when peekText s = "RESTARTS" -> restarts s
             | _ when peekText s = "DUPLICATES" -> duplicates s
+            | kind when kind = Tokens.Identifier && peekText s = "START" -> start s
             | _ -> bind s
 
     let lies =
@@ -440,6 +442,10 @@ let private model: P<Declaration> =
     documented (keyword "MODEL" >>. name .>>. block '{' '}' never modelItem) (fun (n, items) doc span ->
         Model(n, items, doc, span))
 
+let private scenario: P<Declaration> =
+    documented (tuple3 (word "SCENARIO" >>. name) (keyword "IN" >>. name) (block '{' '}' never Scenarios.step)) (fun (n, within, steps) doc span ->
+        Scenario(n, within, steps, doc, span))
+
 let private declaration: P<Declaration> =
     let table =
         [
@@ -465,6 +471,7 @@ let private declaration: P<Declaration> =
         match table.TryGetValue(peek s) with
         | true, p -> p s
         | _ when peekText s = "REACHABLE" -> reachable s
+        | _ when peekText s = "SCENARIO" -> scenario s
         | _ -> wanted "a declaration"
 
 /// `PROGRAM p` and its declarations, up to the end of the text.
@@ -474,7 +481,7 @@ let program: P<Program option> =
     let skip =
         skipTo -1 (fun s ->
             let kind = peek s
-            s.Skip ';' || kind = kw "EXTERN" || kind = kw "FUNCTION")
+            s.Skip ';' || kind = kw "EXTERN" || kind = kw "FUNCTION" || beginsScenario s)
 
     let one = recovering skip declaration
 

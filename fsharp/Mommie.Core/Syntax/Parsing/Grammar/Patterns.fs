@@ -211,6 +211,10 @@ let beginsEvery (s: Stream) : bool =
 let beginsReachable (s: Stream) : bool =
     peekText s = "REACHABLE" && peekAt s 1 = Tokens.Identifier && peekAt s 2 = ':'
 
+/// Whether `SCENARIO n IN` follows. SCENARIO is not reserved, and can be a binder.
+let beginsScenario (s: Stream) : bool =
+    peekText s = "SCENARIO" && peekAt s 1 = Tokens.Identifier && peekAt s 2 = Tokens.keyword "IN"
+
 /// Whether `STABLE VAR` follows.
 let beginsStable (s: Stream) : bool =
     peekText s = "STABLE" && peekAt s 1 = Tokens.keyword "VAR"
@@ -228,7 +232,7 @@ let private patternBody: P<PatternBody> =
             (parenthesised right |>> Positional) s
         else
             let binder =
-                if beginsEvery s || beginsReachable s || lineBeginsStable s then
+                if beginsEvery s || beginsReachable s || beginsScenario s || lineBeginsStable s then
                     Reply(None)
                 else
                     (opt name) s

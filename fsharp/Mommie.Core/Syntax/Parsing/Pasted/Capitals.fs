@@ -12,7 +12,7 @@ let private mostRead = 4_000_000
 /// Words that are keywords by their place alone.
 let private byPlace =
     "DEPLOYMENT MECHANISM TRUSTED KEY HELD BY TOKEN MADE CHECKED COVERS BOUND TO CHANNEL FREE DEPTH EVERY REACHABLE \
-     STABLE RESTART AMNESIA RESTARTS DUPLICATES"
+     STABLE RESTART AMNESIA RESTARTS DUPLICATES SCENARIO START EXPECT"
         .Split(' ')
 
 let private isMeant (word: string) =
