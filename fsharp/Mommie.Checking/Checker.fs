@@ -455,7 +455,12 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
             && (violation.IsNone || options.ContinueAfterViolation)
 
         let empty =
-            if plan.Invariants.IsEmpty && plan.Temporal.IsEmpty && model.Reaches.IsEmpty && written.Scenarios |> List.forall (fun s -> s.RunsIn <> model.Name) then
+            if
+                plan.Invariants.IsEmpty
+                && plan.Temporal.IsEmpty
+                && model.Reaches.IsEmpty
+                && written.Scenarios |> List.forall (fun s -> s.RunsIn <> model.Name)
+            then
                 [
                     Diagnostic.warning "MOM4006" model.Span (sprintf "MODEL %s checks no property" model.Name)
                     |> Diagnostic.withMend "Declare an INVARIANT, or name one after CHECK."

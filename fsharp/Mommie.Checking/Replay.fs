@@ -255,12 +255,16 @@ let private asCounterexample (program: Program) (recording: Recording) : Program
 /// The program with the MODEL in which a trace about a SCENARIO was searched.
 let private asScenario (recording: Recording) (program: Program) : Program =
     let searched (v: Violated) (model: Model) : Model =
-        List.map (fun (o: Opening) -> o.Scenario) (Option.toList model.Opening) @ program.Scenarios
+        List.map (fun (o: Opening) -> o.Scenario) (Option.toList model.Opening)
+        @ program.Scenarios
         |> List.tryFind (fun s -> s.Title = v.Property && s.RunsIn = model.Name)
         |> Option.fold Scenarios.Resolving.searched model
 
     match recording.Violated with
-    | Some v when v.Kind = "scenario" || v.Kind = "mismatch" -> { program with Models = List.map (searched v) program.Models }
+    | Some v when v.Kind = "scenario" || v.Kind = "mismatch" ->
+        { program with
+            Models = List.map (searched v) program.Models
+        }
     | _ -> program
 
 /// Holds a trace against its program. The errors are of the program or MODEL, or say what of the trace's first line is not theirs.

@@ -25,6 +25,7 @@ internal static class CommandLine
         new("Check", "gate", GateCommand.Build),
         new("Check", "tlc", TlcCommand.Build),
         new("Check", "simulate", SimulateCommand.Build),
+        new("Check", "explore", ExploreCommand.Build),
         new("Check", "trace", TraceCommand.Build),
         new("Check", "replay", ReplayCommand.Build),
         new("Check", "mechanisms", MechanismsCommand.Build),

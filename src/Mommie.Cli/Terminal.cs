@@ -10,6 +10,9 @@ internal sealed class Terminal
     /// <summary>Standard input, as bytes: that it is UTF-8 is checked where it is read.</summary>
     internal Stream Input { get; init; } = Stream.Null;
 
+    /// <summary>Whether a person types the input.</summary>
+    internal bool IsInteractive { get; init; }
+
     /// <summary>Where results go.</summary>
     internal TextWriter Output { get; init; } = TextWriter.Null;
 
@@ -63,6 +66,7 @@ internal sealed class Terminal
         {
             Input = Console.OpenStandardInput(),
             Output = new StreamWriter(output, utf8, 16384) { NewLine = "\n" },
+            IsInteractive = !Console.IsInputRedirected,
             OutputBytes = output,
             Error = new StreamWriter(StandardStream.Error(), utf8) { NewLine = "\n", AutoFlush = true },
             HasOutput = output.IsThere,

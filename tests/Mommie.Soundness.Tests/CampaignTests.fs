@@ -36,12 +36,8 @@ let private agree (oracles: Subject.Oracle list) (workers: int) (size: int) : un
 
     Expect.isEmpty (String.concat "\n" (Seq.truncate 3 report.Findings)) "disagreements"
 
-    Expect.isLessThan
-        (report.Programs["generated"] - report.Programs["unwanted"])
-        (10 + 2 * count)
-        "most programs type-check and are small"
-
     if chosen.IsNone then
+        Expect.isLessThan report.Programs["generated"] (10 + 2 * count) "most programs type-check and are small"
         Expect.isEmpty (Campaign.uncovered least report) "pairs that were evaluated too seldom"
 
         for kind in Random.Constructs.every<ErrorKind>() do

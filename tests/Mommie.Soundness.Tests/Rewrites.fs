@@ -38,7 +38,10 @@ let private rewrite (period: int) (name: string) (effect: Effect) (change: Progr
         Name = name
         Effect = effect
         Period = period
-        Apply = fun before -> Some(change before) |> Option.filter (fun after -> after <> before && after.Models.Head.Opening.IsNone)
+        Apply =
+            fun before ->
+                Some(change before)
+                |> Option.filter (fun after -> after <> before && after.Models.Head.Opening.IsNone)
     }
 
 let private retyped (text: string) : Program =
@@ -497,7 +500,11 @@ let all: Rewrite list =
             Name = "PROCEDUREs inlined and extracted"
             Effect = Effect.Same
             Period = 12
-            Apply = Source.printWithProcedures >> retyped >> Some >> Option.filter _.Models.Head.Opening.IsNone
+            Apply =
+                Source.printWithProcedures
+                >> retyped
+                >> Some
+                >> Option.filter _.Models.Head.Opening.IsNone
         }
         rewrite 2 "FUNCTIONs inlined" Effect.Same inlineFunctions
         rewrite 3 "FUNCTIONs extracted" Effect.Same extractFunctions

@@ -73,7 +73,12 @@ type Bench =
             | (_ :: _ as unknown), _ -> refused unknown
             | [], Error missing -> refused missing
             | [], Ok tools ->
-                match Work.Until(cancel, (fun () -> Mommie.Checking.Scenarios.Resolving.emit cancel program [ model ] source.Path)) with
+                match
+                    Work.Until(
+                        cancel,
+                        (fun () -> Mommie.Checking.Scenarios.Resolving.emit cancel program [ model ] source.Path)
+                    )
+                with
                 | Error problems -> refused problems
                 | Ok emitted when emitted.Models |> List.forall _.Plan.Live.IsSome ->
                     refused

@@ -16,7 +16,12 @@ type TlaEmitter =
             | None -> Error []
             | Some program ->
                 match Load.unknownModels source program models with
-                | [] -> Mommie.Checking.Scenarios.Resolving.emit System.Threading.CancellationToken.None program (List.ofSeq models) source.Path
+                | [] ->
+                    Mommie.Checking.Scenarios.Resolving.emit
+                        System.Threading.CancellationToken.None
+                        program
+                        (List.ofSeq models)
+                        source.Path
                 | unknown -> Error unknown
 
         match emitted with

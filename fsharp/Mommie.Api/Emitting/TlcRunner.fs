@@ -189,7 +189,10 @@ type TlcRunner =
                     Conclusion.report'
                         source
                         loaded
-                        (loaded.Diagnostics @ emitted.Remarks @ List.concat found @ Reachables.leftToVerify program)
+                        (loaded.Diagnostics
+                         @ emitted.Remarks
+                         @ List.concat found
+                         @ Reachables.leftToVerify program)
                         models
                         []
                         None

@@ -133,7 +133,7 @@ let private step (s: Trace.Step) : TraceStep =
     }
 
 /// The run with its start as step 0.
-let private trace (t: Trace.Trace) : IReadOnlyList<TraceStep> =
+let trace (t: Trace.Trace) : IReadOnlyList<TraceStep> =
     let start: TraceStep =
         {
             Number = 0

@@ -67,7 +67,8 @@ let run
     |> Option.defaultWith (fun () -> result, List.choose (report source model) answers)
 
 let private ofScenario (source: SourceText) (scenario: Scenario) (found: Scenarios.Resolving.Report) : ReachReport =
-    let run = found.Run |> Option.map (fun r -> (Convert.recording source.Path r).Violation)
+    let run =
+        found.Run |> Option.map (fun r -> (Convert.recording source.Path r).Violation)
 
     {
         Name = scenario.Title
@@ -76,14 +77,22 @@ let private ofScenario (source: SourceText) (scenario: Scenario) (found: Scenari
             | None -> ReachVerdict.Reached
             | Some problem when Diagnostic.isError problem -> ReachVerdict.Unreachable
             | Some _ -> ReachVerdict.Undecided
-        Diagnostic = found.Problem |> Option.map Convert.diagnostic |> Option.defaultWith (fun () -> run.Value.Diagnostic)
+        Diagnostic =
+            found.Problem
+            |> Option.map Convert.diagnostic
+            |> Option.defaultWith (fun () -> run.Value.Diagnostic)
         Witness = run |> Option.filter (fun _ -> found.Problem.IsNone) |> Option.toObj
         IsScenario = true
         Prefix = run |> Option.filter (fun _ -> found.Problem.IsSome) |> Option.toObj
     }
 
 /// Resolves the MODEL's START, and runs the other SCENARIOs that are declared in it.
-let scenarios (source: SourceText) (request: Result.Options) (program: Program) (model: Model) : Model * ReachReport list =
+let scenarios
+    (source: SourceText)
+    (request: Result.Options)
+    (program: Program)
+    (model: Model)
+    : Model * ReachReport list =
     let resolved, outcome = Scenarios.Resolving.resolve request program model
     let opening = model.Opening |> Option.map _.Scenario
 
@@ -97,5 +106,7 @@ let scenarios (source: SourceText) (request: Result.Options) (program: Program) 
 
 /// Says that TLC checks no REACHABLE and runs no SCENARIO as a test.
 let leftToVerify (program: Program) : Mommie.Core.Text.Diagnostic list =
-    [ for r in program.Reachables -> r.Name, r.Span ] @ [ for s in program.Scenarios -> s.Title, s.DeclaredAt ]
-    |> List.map (fun (name, span) -> Diagnostic.info "MOM4013" span $"TLC does not check {name}: run `mommie verify` for it")
+    [ for r in program.Reachables -> r.Name, r.Span ]
+    @ [ for s in program.Scenarios -> s.Title, s.DeclaredAt ]
+    |> List.map (fun (name, span) ->
+        Diagnostic.info "MOM4013" span $"TLC does not check {name}: run `mommie verify` for it")

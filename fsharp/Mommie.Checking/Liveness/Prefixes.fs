@@ -22,7 +22,11 @@ let private through (started: Started) (placement: Value * Value) : State list l
     let found = List<State list>()
 
     let push (before: State list) (state: State) : unit =
-        if seen.Count < mostStates && seen.Add(fingerprint state) && (within (View.Plain state)).IsTrue then
+        if
+            seen.Count < mostStates
+            && seen.Add(fingerprint state)
+            && (within (View.Plain state)).IsTrue
+        then
             waiting.Push(state :: before)
 
     initial started [ placement ] (push [])
@@ -32,7 +36,13 @@ let private through (started: Started) (placement: Value * Value) : State list l
 
         if isInOpening world run.Head then
             let next = List<State>()
-            machine.Successors(run.Head, MoveVisit(fun _ state failure -> if failure.IsNone then next.Add state))
+
+            machine.Successors(
+                run.Head,
+                MoveVisit(fun _ state failure ->
+                    if failure.IsNone then
+                        next.Add state)
+            )
 
             next
             |> Seq.sortBy (fun state -> not (Value.Same(state[world.StageAt], run.Head[world.StageAt])))

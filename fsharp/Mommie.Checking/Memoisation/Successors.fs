@@ -333,7 +333,11 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
                 | Trace.StepKind.Transition when world.Counters.Duplicates >= 0 -> counters
                 | _ -> []
 
-            match List.filter ((<=) 0) (world.StageAt :: places) |> List.map layout.GroupOf |> List.distinct with
+            match
+                List.filter ((<=) 0) (world.StageAt :: places)
+                |> List.map layout.GroupOf
+                |> List.distinct
+            with
             | [] -> null
             | groups -> store.Sequences.Of(List(List.map store.Whole groups)))
 

@@ -50,7 +50,10 @@ type Matcher(options: Result.Options, started: Start.Started, steps: ScenarioSte
     let world: World = started.World
     let store = Store(Layout world)
     let machine = Machine started
-    let generator = SuccessorGenerator(SharedSuccessors(store, machine.Moves, (fun _ -> false), Int32.MaxValue), started)
+
+    let generator =
+        SuccessorGenerator(SharedSuccessors(store, machine.Moves, (fun _ -> false), Int32.MaxValue), started)
+
     let evaluator = Guiding.Evaluator started
     let bound = StateConditions.bound started (Start.context started)
     let limit: int64 = defaultArg options.MaxStates defaultLimit
@@ -59,7 +62,8 @@ type Matcher(options: Result.Options, started: Start.Started, steps: ScenarioSte
     let view (vector: int[]) : View = Plain(store.Decode vector)
 
     let isWithin (vector: int[]) : bool =
-        world.Model.Bounds.IsEmpty && world.Model.GlobalBounds.IsEmpty || (bound (view vector)).IsTrue
+        world.Model.Bounds.IsEmpty && world.Model.GlobalBounds.IsEmpty
+        || (bound (view vector)).IsTrue
 
     let movesWhere (isWanted: StepId -> bool) : (int * StepId)[] =
         machine.Moves |> Array.indexed |> Array.filter (snd >> isWanted)
@@ -77,7 +81,14 @@ type Matcher(options: Result.Options, started: Start.Started, steps: ScenarioSte
             raise (StoppedException $"the limit of {limit} states was reached")
         elif visited % 4096L = 0L then
             for report in Option.toList options.Progress do
-                report { Model = world.Model.Name; Distinct = visited; Generated = visited; Depth = 0; Waiting = -1L }
+                report
+                    {
+                        Model = world.Model.Name
+                        Distinct = visited
+                        Generated = visited
+                        Depth = 0
+                        Waiting = -1L
+                    }
 
     /// The next position, from each point's steps. `isNew` is asked once for each state.
     let advance (isNew: uint64 -> bool) (successors: Point -> (StepId * int[]) seq) (points: Point list) : Point list =
@@ -91,7 +102,12 @@ type Matcher(options: Result.Options, started: Start.Started, steps: ScenarioSte
                 | true, known -> known.From <- known.From @ [ point, move ]
                 | _ when isNew hash && isWithin vector ->
                     count ()
-                    level[hash] <- { Vector = vector; From = [ point, move ] }
+
+                    level[hash] <-
+                        {
+                            Vector = vector
+                            From = [ point, move ]
+                        }
                 | _ -> ()
 
         List.ofSeq level.Values
@@ -111,13 +127,18 @@ type Matcher(options: Result.Options, started: Start.Started, steps: ScenarioSte
         fun point ->
             let found = List<StepId * int[]>()
 
-            for _, move in moves |> Array.filter (fun (index, _) -> generator.Ways(index, point.Vector).Length > 0) do
+            for _, move in
+                moves
+                |> Array.filter (fun (index, _) -> generator.Ways(index, point.Vector).Length > 0) do
                 let state = view point.Vector
                 let guard = (Guiding.cueFor world cues move).Value.Guard
 
                 let note (_: StepId) (next: View) (_: Failure option) : unit =
                     match next with
-                    | :? Plain as plain when guard |> Option.forall (fun e -> evaluator.Holds(e, state, machine.Details.Bindings)) ->
+                    | :? Plain as plain when
+                        guard
+                        |> Option.forall (fun e -> evaluator.Holds(e, state, machine.Details.Bindings))
+                        ->
                         found.Add((move, store.Encode plain.Values))
                     | _ -> ()
 
@@ -130,7 +151,11 @@ type Matcher(options: Result.Options, started: Start.Started, steps: ScenarioSte
 
     /// The initial states that are within BOUND.
     member _.Points(states: State seq) : Point list =
-        [ for vector in Seq.map store.Encode states do if isWithin vector then { Vector = vector; From = [] } ]
+        [
+            for vector in Seq.map store.Encode states do
+                if isWithin vector then
+                    { Vector = vector; From = [] }
+        ]
 
     /// Searches from these points, of which there must be one.
     member _.Search(initial: Point list) : Outcome =
@@ -145,14 +170,18 @@ type Matcher(options: Result.Options, started: Start.Started, steps: ScenarioSte
             let gap (moves: (int * StepId)[]) (rest: Point list -> Part list -> Outcome option) : Outcome option =
                 let rec grow (level: Point list) (sofar: Part list) : Outcome option =
                     match (if level.IsEmpty then None else rest level sofar) with
-                    | None when not level.IsEmpty -> grow (advance seen[index].Add (free moves) level) (Part.Free :: sofar)
+                    | None when not level.IsEmpty ->
+                        grow (advance seen[index].Add (free moves) level) (Part.Free :: sofar)
                     | found -> found
 
                 grow (points |> List.filter (fun point -> seen[index].Add(store.Sum point.Vector))) parts
 
             // Without a gap before it, a step still waits for the INITs that it needs.
             let afterInits (rest: Point list -> Part list -> Outcome option) : Outcome option =
-                if index > 0 && steps[index - 1].IsGap then rest points parts else gap initMoves rest
+                if index > 0 && steps[index - 1].IsGap then
+                    rest points parts
+                else
+                    gap initMoves rest
 
             match Array.tryItem index steps with
             | _ when points.IsEmpty -> None
@@ -160,9 +189,13 @@ type Matcher(options: Result.Options, started: Start.Started, steps: ScenarioSte
             | Some ScenarioStep.Gap -> gap anyMoves (from (index + 1))
             | Some(ScenarioStep.Expect e) ->
                 afterInits (fun level sofar ->
-                    from (index + 1) (level |> List.filter (fun point -> evaluator.Holds(e, view point.Vector, []))) (Part.Expected e :: sofar))
+                    from
+                        (index + 1)
+                        (level |> List.filter (fun point -> evaluator.Holds(e, view point.Vector, [])))
+                        (Part.Expected e :: sofar))
             | Some(ScenarioStep.Take cues) ->
-                afterInits (fun level sofar -> from (index + 1) (advance (fun _ -> true) (named cues) level) (Part.Named cues :: sofar))
+                afterInits (fun level sofar ->
+                    from (index + 1) (advance (fun _ -> true) (named cues) level) (Part.Named cues :: sofar))
 
         let stuck (stopped: string option) : Outcome =
             Outcome.Stuck(fst furthest.Value, snd furthest.Value, stopped)
@@ -175,7 +208,10 @@ type Matcher(options: Result.Options, started: Start.Started, steps: ScenarioSte
 
 /// The conditions on the initial state and the beats of the matches that end at these points.
 let beats (world: World) (ends: Point list) (parts: Part list) : Expr list * Beat list =
-    let back (part: Part) (points: Point list, expects: Expr list, later: Beat list) : Point list * Expr list * Beat list =
+    let back
+        (part: Part)
+        (points: Point list, expects: Expr list, later: Beat list)
+        : Point list * Expr list * Beat list =
         let steps = List.collect _.From points
 
         let before (cues: Cue list) : Point list * Expr list * Beat list =

@@ -32,7 +32,10 @@ let ofPlacement (world: World) (state: State) (step: ScenarioStep) : string opti
             if isByzantine state world.ByName[name] then
                 $"{name} is Byzantine"
         for cue in cues do
-            if cue.Deed = Deed.Fail Mommie.Core.Syntax.Tree.FaultKind.Crash && not (contains state[Place.mayCrash] world.ByName[cue.Actor]) then
+            if
+                cue.Deed = Deed.Fail Mommie.Core.Syntax.Tree.FaultKind.Crash
+                && not (contains state[Place.mayCrash] world.ByName[cue.Actor])
+            then
                 $"{cue.Actor} may not crash"
     ]
     |> List.tryHead
@@ -45,11 +48,16 @@ let private ofMove (started: Start.Started) (machine: Machine) (state: State) (c
 
     let note (_: StepId) (_: View) (failure: Failure option) : unit =
         let bindings = machine.Details.Bindings
-        let shown = [ for name, value in bindings -> $"{name} = {Show.value world.Program value}" ]
+
+        let shown =
+            [ for name, value in bindings -> $"{name} = {Show.value world.Program value}" ]
 
         match failure, cue.Guard with
         | _, Some e when not (evaluator.Holds(e, Plain state, bindings)) ->
-            reasons.Add((2, $"""{Show.expr world.Program e} is false wherever it is enabled, as with {String.concat ", " shown}"""))
+            reasons.Add(
+                (2,
+                 $"""{Show.expr world.Program e} is false wherever it is enabled, as with {String.concat ", " shown}""")
+            )
         | Some f, _ -> reasons.Add((0, $"it fails: {f.Message}"))
         | None, _ -> reasons.Add((1, "it leads out of BOUND"))
 
@@ -81,12 +89,21 @@ let explain (started: Start.Started) (state: State) (step: ScenarioStep) : strin
     | None, ScenarioStep.Gap -> "no step is possible"
     | None, ScenarioStep.Expect e ->
         let part, values = FalseConjunct.decide started state e
-        let shown = values |> List.map (fun v -> $"{v.Name} = {TraceValue.show v.Value}") |> String.concat ", "
-        Show.expr world.Program part + " is false" + (if shown = "" then "" else " with " + shown)
+
+        let shown =
+            values
+            |> List.map (fun v -> $"{v.Name} = {TraceValue.show v.Value}")
+            |> String.concat ", "
+
+        Show.expr world.Program part
+        + " is false"
+        + (if shown = "" then "" else " with " + shown)
     | None, ScenarioStep.Take cues ->
         let machine = Machine started
 
         machine.Moves
-        |> Array.choose (fun move -> Guiding.cueFor world cues move |> Option.map (fun cue -> ofMove started machine state cue move))
+        |> Array.choose (fun move ->
+            Guiding.cueFor world cues move
+            |> Option.map (fun cue -> ofMove started machine state cue move))
         |> Array.tryHead
         |> Option.defaultValue "the MODEL has no such step"

@@ -26,21 +26,41 @@ let private reductions: Set<Plan.Reduction> = Plan.stateReductions.Remove Plan.S
 
 /// The MODEL in which the scenario is searched, and in which its runs replay.
 let searched (model: Model) (scenario: Scenario) : Model =
-    { model with Opening = Some { Scenario = scenario; Resolved = None }; Check = []; Reaches = [] }
+    { model with
+        Opening = Some { Scenario = scenario; Resolved = None }
+        Check = []
+        Reaches = []
+    }
 
 /// The search from the initial states of one placement of faults and interpretation of EXTERNs.
 type private Attempt = { First: State; Outcome: Outcome }
 
 let private names (principals: Value) : string list = [ for p in principals.Items -> p.Text ]
 
-let private attempts (started: Start.Started) (matcher: Matcher) (steps: ScenarioStep[]) (placement: Value * Value) : Attempt seq =
+let private attempts
+    (started: Start.Started)
+    (matcher: Matcher)
+    (steps: ScenarioStep[])
+    (placement: Value * Value)
+    : Attempt seq =
     let states = ResizeArray<State>()
     Start.initial started [ placement ] states.Add
 
     let attempt (points: Point list) : Attempt =
         let first = matcher.State points.Head
-        let isHopeless = steps |> Array.exists (Mismatch.ofPlacement started.World first >> Option.isSome)
-        { First = first; Outcome = if isHopeless then Outcome.Stuck(-1, points.Head, None) else matcher.Search points }
+
+        let isHopeless =
+            steps
+            |> Array.exists (Mismatch.ofPlacement started.World first >> Option.isSome)
+
+        {
+            First = first
+            Outcome =
+                if isHopeless then
+                    Outcome.Stuck(-1, points.Head, None)
+                else
+                    matcher.Search points
+        }
 
     states
     |> Seq.groupBy (fun state -> isTrue state[Place.adversarial])
@@ -67,9 +87,20 @@ let private traceTo (started: Start.Started) (matcher: Matcher) (last: Point) : 
 
     let chosen, variables = TraceBuilder.start started.World (matcher.State origin)
 
-    { Start = chosen; Initial = variables; Steps = fst (List.mapFold told (matcher.State origin) (List.indexed later)); Cycle = None }
+    {
+        Start = chosen
+        Initial = variables
+        Steps = fst (List.mapFold told (matcher.State origin) (List.indexed later))
+        Cycle = None
+    }
 
-let private recording (options: Result.Options) (world: World) (scenario: Scenario) (kind: string, message: string, span: Span) (trace: Trace.Trace) : Trace.Recording =
+let private recording
+    (options: Result.Options)
+    (world: World)
+    (scenario: Scenario)
+    (kind: string, message: string, span: Span)
+    (trace: Trace.Trace)
+    : Trace.Recording =
     {
         Program = world.Program.Name
         File = scenario.DeclaredAt.File
@@ -77,43 +108,98 @@ let private recording (options: Result.Options) (world: World) (scenario: Scenar
         Model = world.Model.Name
         Open = false
         Nodes = []
-        Reductions = [ for reduction, name in Plan.reductionNames do if reductions.Contains reduction then name ]
+        Reductions =
+            [
+                for reduction, name in Plan.reductionNames do
+                    if reductions.Contains reduction then
+                        name
+            ]
         Principals = world.Model.Principals
-        Violated = Some { Kind = kind; Property = scenario.Title; Conjunct = ""; Message = message; Span = span; Values = [] }
+        Violated =
+            Some
+                {
+                    Kind = kind
+                    Property = scenario.Title
+                    Conjunct = ""
+                    Message = message
+                    Span = span
+                    Values = []
+                }
         Trace = trace
     }
 
-let private report (options: Result.Options) (started: Start.Started) (matcher: Matcher) (scenario: Scenario) (made: Attempt list) : Report =
+let private report
+    (options: Result.Options)
+    (started: Start.Started)
+    (matcher: Matcher)
+    (scenario: Scenario)
+    (made: Attempt list)
+    : Report =
     let world = started.World
     let title = $"SCENARIO {scenario.Title} in MODEL {world.Model.Name}"
-    let record claim point = Some(recording options world scenario claim (traceTo started matcher point))
+
+    let record claim point =
+        Some(recording options world scenario claim (traceTo started matcher point))
 
     let progress (attempt: Attempt) : int =
         match attempt.Outcome with
         | Outcome.Matched _ -> System.Int32.MaxValue
         | Outcome.Stuck(index, _, _) -> index
 
-    let stopped = made |> List.tryPick (fun a -> match a.Outcome with | Outcome.Stuck(_, _, why) -> why | Outcome.Matched _ -> None)
+    let stopped =
+        made
+        |> List.tryPick (fun a ->
+            match a.Outcome with
+            | Outcome.Stuck(_, _, why) -> why
+            | Outcome.Matched _ -> None)
 
     match made |> List.sortByDescending progress |> List.tryHead |> Option.map _.Outcome with
-    | None -> { Problem = Some(Diagnostic.error "MOM4029" scenario.DeclaredAt $"no run matches {title}: no initial state is within BOUND"); Run = None }
-    | Some(Outcome.Matched(ends, _)) -> { Problem = None; Run = record ("scenario", "a shortest match", scenario.DeclaredAt) ends.Head }
+    | None ->
+        {
+            Problem =
+                Some(
+                    Diagnostic.error
+                        "MOM4029"
+                        scenario.DeclaredAt
+                        $"no run matches {title}: no initial state is within BOUND"
+                )
+            Run = None
+        }
+    | Some(Outcome.Matched(ends, _)) ->
+        {
+            Problem = None
+            Run = record ("scenario", "a shortest match", scenario.DeclaredAt) ends.Head
+        }
     | Some(Outcome.Stuck(index, at, _)) ->
         let state = matcher.State at
 
         let step, span =
             List.tryItem index scenario.Outline
-            |> Option.defaultWith (fun () -> scenario.Outline |> List.find (fst >> Mismatch.ofPlacement world state >> Option.isSome))
+            |> Option.defaultWith (fun () ->
+                scenario.Outline
+                |> List.find (fst >> Mismatch.ofPlacement world state >> Option.isSome))
 
         let why = Mismatch.explain started state step
 
         let problem =
             match stopped with
-            | Some reason -> Diagnostic.warning "MOM4029" span $"{title} is undecided ({reason}); the longest match ends before this step: {why}"
-            | None -> Diagnostic.error "MOM4029" span $"no run matches {title}; the longest match ends before this step: {why}"
-            |> Diagnostic.withMend "Name the steps that lead to it, or correct it. `mommie explore` lists the enabled steps."
+            | Some reason ->
+                Diagnostic.warning
+                    "MOM4029"
+                    span
+                    $"{title} is undecided ({reason}); the longest match ends before this step: {why}"
+            | None ->
+                Diagnostic.error
+                    "MOM4029"
+                    span
+                    $"no run matches {title}; the longest match ends before this step: {why}"
+            |> Diagnostic.withMend
+                "Name the steps that lead to it, or correct it. `mommie explore` lists the enabled steps."
 
-        { Problem = Some problem; Run = record ("mismatch", why, span) at }
+        {
+            Problem = Some problem
+            Run = record ("mismatch", why, span) at
+        }
 
 let private resolution (world: World) (made: Attempt list) : Resolution =
     let plan = world.Plan
@@ -121,33 +207,76 @@ let private resolution (world: World) (made: Attempt list) : Resolution =
     let script (first: State) (requires: Expr list, beats: Beat list) : Script =
         {
             Liars = names first[Place.byz]
-            Crashing = if plan.Crashes then Some(names first[Place.mayCrash]) else None
-            IsAdversarial = if plan.Externs then Some(isTrue first[Place.adversarial]) else None
+            Crashing =
+                if plan.Crashes then
+                    Some(names first[Place.mayCrash])
+                else
+                    None
+            IsAdversarial =
+                if plan.Externs then
+                    Some(isTrue first[Place.adversarial])
+                else
+                    None
             Requires = requires
             Beats = beats
         }
 
     let placement (first: State) : string =
-        Trace.chosen { fst (TraceBuilder.start world first) with Answers = [] }
+        Trace.chosen
+            { fst (TraceBuilder.start world first) with
+                Answers = []
+            }
         |> List.map (fun (what, value) -> $"{what} = {value}")
         |> String.concat ", "
 
     {
-        Scripts = [ for a in made do match a.Outcome with | Outcome.Matched(ends, parts) -> script a.First (beats world ends parts) | Outcome.Stuck _ -> () ]
-        Unmatched = [ for a in made do if a.Outcome.IsStuck && placement a.First <> "" then placement a.First ]
-        CutShort = made |> List.tryPick (fun a -> match a.Outcome with | Outcome.Stuck(_, _, why) -> why | Outcome.Matched _ -> None)
+        Scripts =
+            [
+                for a in made do
+                    match a.Outcome with
+                    | Outcome.Matched(ends, parts) -> script a.First (beats world ends parts)
+                    | Outcome.Stuck _ -> ()
+            ]
+        Unmatched =
+            [
+                for a in made do
+                    if a.Outcome.IsStuck && placement a.First <> "" then
+                        placement a.First
+            ]
+        CutShort =
+            made
+            |> List.tryPick (fun a ->
+                match a.Outcome with
+                | Outcome.Stuck(_, _, why) -> why
+                | Outcome.Matched _ -> None)
     }
 
 /// `take` chooses how many of the attempts are made.
-let private search (options: Result.Options) (program: Program) (model: Model) (scenario: Scenario) (take: Attempt seq -> Attempt list) : Resolution * Report =
+let private search
+    (options: Result.Options)
+    (program: Program)
+    (model: Model)
+    (scenario: Scenario)
+    (take: Attempt seq -> Attempt list)
+    : Resolution * Report =
     let failed (problem: Diagnostic) : Resolution * Report =
-        { Scripts = []; Unmatched = []; CutShort = Some problem.Message }, { Problem = Some problem; Run = None }
+        {
+            Scripts = []
+            Unmatched = []
+            CutShort = Some problem.Message
+        },
+        { Problem = Some problem; Run = None }
 
     let plan = Plan.make reductions program (searched model scenario)
     let steps = [| for step, _ in scenario.Outline -> step |]
 
     try
-        match (if plan.Problems.IsEmpty then Start.start plan else Error plan.Problems) with
+        match
+            (if plan.Problems.IsEmpty then
+                 Start.start plan
+             else
+                 Error plan.Problems)
+        with
         | Error problems -> failed problems.Head
         | Ok started ->
             match Start.assumptions started, Start.placements started with
@@ -160,15 +289,26 @@ let private search (options: Result.Options) (program: Program) (model: Model) (
                 started.World.Interrupt <- System.Threading.CancellationToken.None
                 resolution started.World made, report options started matcher scenario made
     with
-    | NoValue(span, message, kind) -> failed (Diagnostic.error "MOM4003" span $"in SCENARIO {scenario.Title}: {message}" |> Mending.withFix kind)
+    | NoValue(span, message, kind) ->
+        failed (
+            Diagnostic.error "MOM4003" span $"in SCENARIO {scenario.Title}: {message}"
+            |> Mending.withFix kind
+        )
     | TooLarge message -> failed (Diagnostic.error "MOM4011" model.Span $"MODEL {model.Name}: {message}")
-    | Interrupted -> failed (Diagnostic.warning "MOM4029" scenario.DeclaredAt $"SCENARIO {scenario.Title} is undecided: cancelled")
+    | Interrupted ->
+        failed (Diagnostic.warning "MOM4029" scenario.DeclaredAt $"SCENARIO {scenario.Title} is undecided: cancelled")
 
 /// Whether some run of the MODEL, from its initial states, matches the scenario.
 let test (options: Result.Options) (program: Program) (model: Model) (scenario: Scenario) : Report =
     let untilMatch (all: Attempt seq) : Attempt list =
         let made = ResizeArray<Attempt>()
-        all |> Seq.exists (fun attempt -> made.Add attempt; attempt.Outcome.IsMatched) |> ignore
+
+        all
+        |> Seq.exists (fun attempt ->
+            made.Add attempt
+            attempt.Outcome.IsMatched)
+        |> ignore
+
         List.ofSeq made
 
     snd (search options program model scenario untilMatch)
@@ -178,27 +318,58 @@ let resolve (options: Result.Options) (program: Program) (model: Model) : Model 
     match model.Opening with
     | Some({ Resolved = None } as opening) ->
         let found, outcome = search options program model opening.Scenario List.ofSeq
-        { model with Opening = Some { opening with Resolved = Some found } }, Some outcome
+
+        { model with
+            Opening = Some { opening with Resolved = Some found }
+        },
+        Some outcome
     | _ -> model, None
 
 /// The program with the STARTs of the named MODELs resolved, or of all if none is named. Every placement must be decided, and one must match.
-let resolveAll (cancel: System.Threading.CancellationToken) (program: Program) (models: string list) : Result<Program, Diagnostic list> =
-    let isWanted (model: Model) : bool = models.IsEmpty || List.contains model.Name models
+let resolveAll
+    (cancel: System.Threading.CancellationToken)
+    (program: Program)
+    (models: string list)
+    : Result<Program, Diagnostic list> =
+    let isWanted (model: Model) : bool =
+        models.IsEmpty || List.contains model.Name models
 
     let resolved =
-        [ for m in program.Models -> if isWanted m then resolve { Result.defaults with Cancel = cancel } program m else m, None ]
+        [
+            for m in program.Models ->
+                if isWanted m then
+                    resolve { Result.defaults with Cancel = cancel } program m
+                else
+                    m, None
+        ]
 
     let problems =
         [
             for model, outcome in resolved do
                 match outcome, Mommie.Core.Model.Openings.resolution model with
-                | Some { Problem = Some problem }, _ -> { problem with Severity = Severity.Error }
-                | _, Some { CutShort = Some why } -> Diagnostic.error "MOM4029" model.Span $"the START of MODEL {model.Name} is undecided: {why}"
+                | Some { Problem = Some problem }, _ ->
+                    { problem with
+                        Severity = Severity.Error
+                    }
+                | _, Some { CutShort = Some why } ->
+                    Diagnostic.error "MOM4029" model.Span $"the START of MODEL {model.Name} is undecided: {why}"
                 | _ -> ()
         ]
 
-    if problems.IsEmpty then Ok { program with Models = List.map fst resolved } else Error problems
+    if problems.IsEmpty then
+        Ok
+            { program with
+                Models = List.map fst resolved
+            }
+    else
+        Error problems
 
 /// `Emit.emit`, after resolving the STARTs.
-let emit (cancel: System.Threading.CancellationToken) (program: Program) (models: string list) (file: string) : Result<Mommie.Core.Tla.Emit.Emitted, Diagnostic list> =
-    resolveAll cancel program models |> Result.bind (fun resolved -> Mommie.Core.Tla.Emit.emit resolved models file)
+let emit
+    (cancel: System.Threading.CancellationToken)
+    (program: Program)
+    (models: string list)
+    (file: string)
+    : Result<Mommie.Core.Tla.Emit.Emitted, Diagnostic list> =
+    resolveAll cancel program models
+    |> Result.bind (fun resolved -> Mommie.Core.Tla.Emit.emit resolved models file)

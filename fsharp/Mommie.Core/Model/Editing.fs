@@ -121,7 +121,10 @@ let node (edit: Edit) (n: Node) : Node =
     }
 
 let private opening (edit: Edit) (o: Opening) : Opening =
-    let cue (c: Cue) : Cue = { c with Guard = Option.map (expr edit) c.Guard }
+    let cue (c: Cue) : Cue =
+        { c with
+            Guard = Option.map (expr edit) c.Guard
+        }
 
     let step (s: ScenarioStep, span: Span) : ScenarioStep * Span =
         match s with
@@ -129,14 +132,29 @@ let private opening (edit: Edit) (o: Opening) : Opening =
         | ScenarioStep.Expect e -> ScenarioStep.Expect(expr edit e), span
         | ScenarioStep.Take cues -> ScenarioStep.Take(List.map cue cues), span
 
-    let beat (b: Beat) : Beat = { Cues = List.map cue b.Cues; Expects = List.map (expr edit) b.Expects }
+    let beat (b: Beat) : Beat =
+        {
+            Cues = List.map cue b.Cues
+            Expects = List.map (expr edit) b.Expects
+        }
 
     let script (s: Script) : Script =
-        { s with Requires = List.map (expr edit) s.Requires; Beats = List.map beat s.Beats }
+        { s with
+            Requires = List.map (expr edit) s.Requires
+            Beats = List.map beat s.Beats
+        }
 
     {
-        Scenario = { o.Scenario with Outline = List.map step o.Scenario.Outline }
-        Resolved = o.Resolved |> Option.map (fun r -> { r with Scripts = List.map script r.Scripts })
+        Scenario =
+            { o.Scenario with
+                Outline = List.map step o.Scenario.Outline
+            }
+        Resolved =
+            o.Resolved
+            |> Option.map (fun r ->
+                { r with
+                    Scripts = List.map script r.Scripts
+                })
     }
 
 /// Edits a MODEL.

@@ -6,7 +6,10 @@ module Mommie.Core.Model.Openings
 open Mommie.Core.Model.Tree
 
 let private steps (model: Model) : ScenarioStep list =
-    model.Opening |> Option.toList |> List.collect _.Scenario.Outline |> List.map fst
+    model.Opening
+    |> Option.toList
+    |> List.collect _.Scenario.Outline
+    |> List.map fst
 
 let private named (model: Model) : Cue list =
     steps model
@@ -22,7 +25,8 @@ let mayFire (model: Model) (role: string) (transition: string) : bool =
 
 /// Whether the scenario has a CRASH.
 let crashes (model: Model) : bool =
-    named model |> List.exists (fun cue -> cue.Deed = Deed.Fail Mommie.Core.Syntax.Tree.FaultKind.Crash)
+    named model
+    |> List.exists (fun cue -> cue.Deed = Deed.Fail Mommie.Core.Syntax.Tree.FaultKind.Crash)
 
 /// What the search for its matches has found; None without a resolved START.
 let resolution (model: Model) : Resolution option = model.Opening |> Option.bind _.Resolved
@@ -50,7 +54,11 @@ let stages (model: Model) : Stage list =
     [
         for beats, first in sequences model do
             for i, beat in List.indexed beats ->
-                { Number = first + i; Beat = beat; Next = if i + 1 = beats.Length then 0 else first + i + 1 }
+                {
+                    Number = first + i
+                    Beat = beat
+                    Next = if i + 1 = beats.Length then 0 else first + i + 1
+                }
     ]
 
 /// Each script with its first stage.
@@ -59,7 +67,11 @@ let entries (model: Model) : (Script * int) list =
 
     [
         for script in scripts model ->
-            script, (if script.Beats.IsEmpty then 0 else firsts |> List.find (fst >> (=) script.Beats) |> snd)
+            script,
+            (if script.Beats.IsEmpty then
+                 0
+             else
+                 firsts |> List.find (fst >> (=) script.Beats) |> snd)
     ]
 
 /// The START as sentences for a report.

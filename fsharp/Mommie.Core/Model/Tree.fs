@@ -481,7 +481,11 @@ type Resolution =
     }
 
 /// A MODEL's `START s`. Until it is resolved, the MODEL has all runs from its initial states.
-type Opening = { Scenario: Scenario; Resolved: Resolution option }
+type Opening =
+    {
+        Scenario: Scenario
+        Resolved: Resolution option
+    }
 
 /// A finite instance to check.
 type Model =

@@ -282,29 +282,30 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
     if ctx.Diagnostics |> Seq.forall (Diagnostic.isError >> not) then
         unheard ctx nodes
 
-    let typed: M.Program = {
-        Name = p.Name.Text
-        Roles = roles
-        Constants = constants
-        Assumptions = assumptions
-        Faults = faults
-        Restarts = restarts
-        OpaqueTypes = opaque
-        Enums = enums
-        Externs = externs
-        Records = records
-        Durations =
-            each (fun d ->
-                match d with
-                | S.Duration(name, _, _) when isFirst ctx name -> Some name.Text
-                | _ -> None)
-        Functions = functions
-        Nodes = nodes
-        Properties = properties
-        Reachables = reachables
-        Scenarios = []
-        Models = models
-    }
+    let typed: M.Program =
+        {
+            Name = p.Name.Text
+            Roles = roles
+            Constants = constants
+            Assumptions = assumptions
+            Faults = faults
+            Restarts = restarts
+            OpaqueTypes = opaque
+            Enums = enums
+            Externs = externs
+            Records = records
+            Durations =
+                each (fun d ->
+                    match d with
+                    | S.Duration(name, _, _) when isFirst ctx name -> Some name.Text
+                    | _ -> None)
+            Functions = functions
+            Nodes = nodes
+            Properties = properties
+            Reachables = reachables
+            Scenarios = []
+            Models = models
+        }
 
     Scenarios.attach ctx p atoms typed
 

@@ -35,7 +35,13 @@ internal static class Words
         };
 
     /// <summary>What a recorded run shows of its property.</summary>
-    internal static string Shown(Violation run) => run.Code switch { "MOM4025" => "reached", "MOM4029" => "stuck", _ => "violated" };
+    internal static string Shown(Violation run) =>
+        run.Code switch
+        {
+            "MOM4025" => "reached",
+            "MOM4029" => "stuck",
+            _ => "violated",
+        };
 
     /// <summary><c>proved</c>, <c>refuted</c>, <c>undecided</c>.</summary>
     internal static string Of(ProofVerdict verdict) =>

@@ -100,7 +100,11 @@ let private dueActionsHaveSteps (subject: Subject) : Outcome =
         |> List.map (Graph.explore (fun _ -> false) defaults variantStates started >> inGraph)
         |> combine
 
-    if (answerOf subject).IsNone || subject.Model.Timely.IsSome || subject.Model.Opening.IsSome then
+    if
+        (answerOf subject).IsNone
+        || subject.Model.Timely.IsSome
+        || subject.Model.Opening.IsSome
+    then
         Outcome.Skipped
     else
         within (fun _ -> None) (CoarsePlan.make (planOf allReductions subject.Program)) inMachine
@@ -119,7 +123,12 @@ let private invariantAsProperty (subject: Subject) : Outcome =
         verdictOf (live allReductions subject.Program subject.Model always)
         |> Option.fold (fun _ -> expect (Show.expr subject.Program always.Formula) claim.Holds) Outcome.Skipped
 
-    if (answerOf subject).IsNone || subject.Model.Timely.IsSome || subject.Model.Opening.IsSome || subject.Space.IsCut then
+    if
+        (answerOf subject).IsNone
+        || subject.Model.Timely.IsSome
+        || subject.Model.Opening.IsSome
+        || subject.Space.IsCut
+    then
         Outcome.Skipped
     else
         subject.Claims |> List.distinctBy _.Holds |> List.map compare |> combine

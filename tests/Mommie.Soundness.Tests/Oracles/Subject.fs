@@ -94,17 +94,36 @@ let subjectStates: int = 200
 /// The most states of a search that is compared with a subject's.
 let variantStates: int = 400
 
-/// The program as a subject, unless it is ill-formed or too large.
-let ofProgram (written: Program) : Subject option =
-    let recorder = Coverage.Recorder()
-    let options = { defaults with MaxStates = Some(int64 subjectStates) }
+/// The program with its START resolved. None if that is undecided, or if even the search without it takes too much work.
+let private resolved (program: Program) : Program option =
+    let model = program.Models.Head
 
-    // A START that is undecided, or that has no match, leaves no state.
-    let program =
-        match fst (Mommie.Checking.Scenarios.Resolving.resolve options written written.Models.Head) with
-        | { Opening = Some({ Resolved = Some({ CutShort = Some _ } as found) } as opening) } as model ->
-            { written with Models = [ { model with Opening = Some { opening with Resolved = Some { found with Scripts = [] } } } ] }
-        | model -> { written with Models = [ model ] }
+    let isFeasible () : bool =
+        Plan.make (Plan.stateReductions.Remove Plan.Sinks) program model
+        |> explore (fun _ -> None) subjectStates
+        |> Option.exists (_.Ending.IsTooMuchWork >> not)
+
+    if model.Opening.IsNone then
+        Some program
+    elif isFeasible () then
+        use deadline =
+            new System.Threading.CancellationTokenSource(System.TimeSpan.FromSeconds 2.0)
+
+        let options =
+            { defaults with
+                MaxStates = Some(int64 subjectStates)
+                Cancel = deadline.Token
+            }
+
+        let opened, _ = Mommie.Checking.Scenarios.Resolving.resolve options program model
+
+        Some { program with Models = [ opened ] }
+        |> Option.filter (fun _ -> (Mommie.Core.Model.Openings.resolution opened).Value.CutShort.IsNone)
+    else
+        None
+
+let private subjectOf (program: Program) : Subject option =
+    let recorder = Coverage.Recorder()
 
     Plan.make Plan.stateReductions program program.Models.Head
     |> explore recorder.Observe subjectStates
@@ -120,3 +139,7 @@ let ofProgram (written: Program) : Subject option =
                     []
             Recorder = recorder
         })
+
+/// The program as a subject, unless it is ill-formed or too large.
+let ofProgram (program: Program) : Subject option =
+    Option.bind subjectOf (resolved program)

@@ -37,14 +37,27 @@ let private withStart (choices: Choices) (schema: Schema) (text: string) : strin
     let step () : string =
         let role, variables = choices.Pick schema.Nodes
         let actor = choices.Pick (roleOf schema role).Members
-        let node = Regex.Match(text, $@"^NODE {role} .*?^}}", RegexOptions.Multiline ||| RegexOptions.Singleline).Value
-        let transition = choices.Pick [ for found in Regex.Matches(node, @"^TRANSITION (\w+)(.*?)@@", RegexOptions.Multiline) -> found ]
+
+        let node =
+            Regex.Match(text, $@"^NODE {role} .*?^}}", RegexOptions.Multiline ||| RegexOptions.Singleline).Value
+
+        let transition =
+            choices.Pick
+                [
+                    for found in Regex.Matches(node, @"^TRANSITION (\w+)(.*?)@@", RegexOptions.Multiline) -> found
+                ]
+
         let flag = $"""{choices.Pick [ ""; "!" ]}{actor}.{fst (List.last variables)}"""
         let picked = Regex.Match(transition.Groups[2].Value, @"FOR (Bool|Int) (\w+)")
-        let chosen = picked.Groups[2].Value + (if picked.Groups[1].Value = "Int" then " > 0" else "")
+
+        let chosen =
+            picked.Groups[2].Value + (if picked.Groups[1].Value = "Int" then " > 0" else "")
 
         let faults =
-            [ for found in Regex.Matches(text, $@"\b{(roleOf schema role).Set} (CRASH|RESTART|AMNESIA)") -> $"{found.Groups[1].Value} {actor};" ]
+            [
+                for found in Regex.Matches(text, $@"\b{(roleOf schema role).Set} (CRASH|RESTART|AMNESIA)") ->
+                    $"{found.Groups[1].Value} {actor};"
+            ]
 
         choices.Weighted
             [
@@ -55,8 +68,13 @@ let private withStart (choices: Choices) (schema: Schema) (text: string) : strin
                     3, fault
             ]
 
-    let steps = [ for _ in 0 .. choices.Below 2 -> (if choices.Chance 70 then "...; " else "") + step () ]
-    withItem "START s;" text + $"""{'\n'}SCENARIO s IN m {{ {String.concat " " steps} }}"""
+    let steps =
+        [
+            for _ in 0 .. choices.Below 2 -> (if choices.Chance 70 then "...; " else "") + step ()
+        ]
+
+    withItem "START s;" text
+    + $"""{'\n'}SCENARIO s IN m {{ {String.concat " " steps} }}"""
 
 /// The program, for some seeds with restarts, duplicates, a START, or several of these.
 let add (seed: int) (schema: Schema) (text: string) : string =

@@ -182,7 +182,8 @@ let private scenario (program: Program) (s: Scenario) : string =
         | ScenarioStep.Gap -> "...;"
         | ScenarioStep.Expect e -> $"EXPECT {Show.expr program e};"
         | ScenarioStep.Take cues ->
-            let where = cues.Head.Guard |> Option.fold (fun _ e -> " WHERE " + Show.expr program e) ""
+            let where =
+                cues.Head.Guard |> Option.fold (fun _ e -> " WHERE " + Show.expr program e) ""
 
             match cues.Head.Deed with
             | Deed.Fire(_, name) -> $"{cues.Head.Actor}.{name}{where};"

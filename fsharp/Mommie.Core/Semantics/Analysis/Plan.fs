@@ -205,7 +205,9 @@ let mayDuplicate (plan: Plan) (t: TransitionPlan) : bool =
 
 /// Whether the state has counters that several nodes change. The reductions that need independent nodes are then off.
 let sharesCounters (plan: Plan) : bool =
-    not plan.Program.Restarts.IsEmpty || Restarts.allowsDuplicates plan.Model || plan.Model.Opening.IsSome
+    not plan.Program.Restarts.IsEmpty
+    || Restarts.allowsDuplicates plan.Model
+    || plan.Model.Opening.IsSome
 
 let private calls (n: Node) =
     Walk.nodeStatements n
@@ -379,7 +381,8 @@ let private nodePlan
                     if reductions.Contains Refraction || t.On.IsSome || isPeriodic t then
                         match Refraction.memory isDefined program node t with
                         // Firing again changes nothing, but it would be enabled for ever, or match a step of a scenario.
-                        | Refraction.Memory.Idempotent when live || Openings.mayFire model node.Role t.Name -> Refraction.Memory.Kept
+                        | Refraction.Memory.Idempotent when live || Openings.mayFire model node.Role t.Name ->
+                            Refraction.Memory.Kept
                         | memory -> memory
                     else
                         Refraction.Memory.Kept
@@ -755,7 +758,12 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
             n
 
     let readsCorrect =
-        (Reads.inProgram program (List.map (fun (p: Property) -> p.Formula) invariants @ model.GlobalBounds @ Walk.openingExprs model)).Contains
+        (Reads.inProgram
+            program
+            (List.map (fun (p: Property) -> p.Formula) invariants
+             @ model.GlobalBounds
+             @ Walk.openingExprs model))
+            .Contains
             Reads.Source.Correct
 
     {

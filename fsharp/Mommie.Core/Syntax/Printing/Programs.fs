@@ -341,7 +341,8 @@ let private scenarioItem (item: ScenarioItem) : Doc =
 
 let private scenario (head: string) (items: ScenarioItem list) : Doc =
     // A gap shares the line of the step that it leads to.
-    let separators = items |> List.map (fun item -> if item.IsGap then Text " " else HardLine)
+    let separators =
+        items |> List.map (fun item -> if item.IsGap then Text " " else HardLine)
 
     let steps =
         List.zip (List.truncate items.Length (HardLine :: separators)) items
@@ -397,7 +398,9 @@ let private declaration (d: Declaration) : Doc =
                 " EVENTUALLY TIMELY " + names timely
 
         claim ("PROPERTY " + n.Text + fair + timely) e |> documented doc
-    | Scenario(n, within, steps, doc, _) -> scenario $"SCENARIO {n.Text} IN {within.Text}" (List.map fst steps) |> documented doc
+    | Scenario(n, within, steps, doc, _) ->
+        scenario $"SCENARIO {n.Text} IN {within.Text}" (List.map fst steps)
+        |> documented doc
     | Model(n, items, doc, _) ->
         let head = "MODEL " + n.Text + " {"
 

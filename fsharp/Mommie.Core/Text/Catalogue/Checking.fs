@@ -223,6 +223,13 @@ let entries: CatalogueEntry list =
             "mommie verify --model two --resume two.checkpoint Changed.mommie"
             "commands.md, verify"
         entry
+            "MOM4031"
+            "explore cannot do that"
+            "The MODEL, SCENARIO or step does not exist or is ambiguous, or the step fails. A session at a terminal \
+             continues; one that reads a pipe ends with exit code 2."
+            "echo r1.Lead | mommie explore P.mommie"
+            "model-checking.md, Exploring a run"
+        entry
             "MOM4101"
             "malformed trace"
             "A trace is JSON Lines: a header, then one line per step. This line is not JSON, or has a missing or \

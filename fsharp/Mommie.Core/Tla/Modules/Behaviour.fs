@@ -71,7 +71,8 @@ let private firing
     (n: Plan.NodePlan)
     (t: Plan.TransitionPlan)
     : Definition =
-    Staging.staged e (Deed.Fire(n.Node.Role, t.Transition.Name)) (Expiry.variablesOf e all t) (fun own -> form e own n t)
+    Staging.staged e (Deed.Fire(n.Node.Role, t.Transition.Name)) (Expiry.variablesOf e all t) (fun own ->
+        form e own n t)
 
 let private lasting (e: Emission) all (n: Plan.NodePlan) (start: Definition list) (actions: Definition list) : Lasting =
     match e.Plan.Live with
@@ -116,8 +117,7 @@ let private lasting (e: Emission) all (n: Plan.NodePlan) (start: Definition list
                 List.zip n.Transitions actions
                 |> List.filter (fun (t, _) ->
                     isEventuallyTimely e t.Transition || Timeouts.isTimely e.Plan t.Transition)
-                |> List.map (fun (t, action) ->
-                    t.Transition, (action.Name, firing e all Actions.timely n t))
+                |> List.map (fun (t, action) -> t.Transition, (action.Name, firing e all Actions.timely n t))
             Idle = List.choose id idle
         }
 
@@ -133,11 +133,13 @@ type private NodeDefinitions =
 let private nodeDefinitions (e: Emission) (all: string list) (n: Plan.NodePlan) : NodeDefinitions =
     let functions = n.Node.Functions |> List.map (nodeFunctionDefinition e n.Node.Role)
 
-    let start = [ for body in Option.toList n.Node.Init -> Staging.staged e (Deed.Init n.Node.Role) all (fun own -> Actions.initial e own n body) ]
+    let start =
+        [
+            for body in Option.toList n.Node.Init ->
+                Staging.staged e (Deed.Init n.Node.Role) all (fun own -> Actions.initial e own n body)
+        ]
 
-    let actions =
-        n.Transitions
-        |> List.map (firing e all Actions.transition n)
+    let actions = n.Transitions |> List.map (firing e all Actions.transition n)
 
     {
         Helpers = functions
@@ -172,48 +174,45 @@ let private stepsOf (nodes: NodeDefinitions list) : (string * string) list =
        |> List.map (fun s -> s.Role, s.Definition.Name))
 
 let private crashAction (e: Emission) (all: string list) : Definition =
-        e.Names.StartDefinition()
-        let self = e.Names.Fresh "self"
-        let crashed = stateName e "crashed"
+    e.Names.StartDefinition()
+    let self = e.Names.Fresh "self"
+    let crashed = stateName e "crashed"
 
-        let promises =
-            Promises.sites e |> List.map (fun site -> site.Role, stateName e site.Key)
+    let promises =
+        Promises.sites e |> List.map (fun site -> site.Role, stateName e site.Key)
 
-        let citations = Cited.all e |> List.collect _.Keys |> List.map (stateName e)
-        let others = List.except (crashed :: List.map snd promises @ citations) all
+    let citations = Cited.all e |> List.collect _.Keys |> List.map (stateName e)
+    let others = List.except (crashed :: List.map snd promises @ citations) all
 
-        let uncited (variable: string) : Expr =
-            let isOfOther (via: Expr) : Expr =
-                negate (equal (Field(via, "by")) (Name self))
+    let uncited (variable: string) : Expr =
+        let isOfOther (via: Expr) : Expr =
+            negate (equal (Field(via, "by")) (Name self))
 
-            equal (Prime(Name variable)) (Cited.whereCarrier e isOfOther (Name variable))
+        equal (Prime(Name variable)) (Cited.whereCarrier e isOfOther (Name variable))
 
-        // Its promises end with it: who would send again is gone.
-        let forgotten =
-            promises
-            |> List.map (fun (role, p) ->
-                let node = e.Names.Fresh "n"
+    // Its promises end with it: who would send again is gone.
+    let forgotten =
+        promises
+        |> List.map (fun (role, p) ->
+            let node = e.Names.Fresh "n"
 
-                equal
-                    (Prime(Name p))
-                    (Function(
-                        [ bound node (honest e role) ],
-                        If(equal (Name node) (Name self), Set [], at p (Name node))
-                    )))
+            equal
+                (Prime(Name p))
+                (Function([ bound node (honest e role) ], If(equal (Name node) (Name self), Set [], at p (Name node)))))
 
-        { define
-                      (named e "crash action" "Crash")
-                      [ self ]
-                      (conj
-                          [
-                              isIn (Name self) (Name(stateName e "mayCrash"))
-                              Infix("\\notin", Name self, Name crashed)
-                              equal (Prime(Name crashed)) (Infix("\\cup", Name crashed, Set [ Name self ]))
-                              conj (forgotten @ List.map uncited citations)
-                              Prefix("UNCHANGED", Tuple(others |> List.map Name))
-                          ]) with
-                    Comments = [ "A principal stops for good." ]
-                }
+    { define
+          (named e "crash action" "Crash")
+          [ self ]
+          (conj
+              [
+                  isIn (Name self) (Name(stateName e "mayCrash"))
+                  Infix("\\notin", Name self, Name crashed)
+                  equal (Prime(Name crashed)) (Infix("\\cup", Name crashed, Set [ Name self ]))
+                  conj (forgotten @ List.map uncited citations)
+                  Prefix("UNCHANGED", Tuple(others |> List.map Name))
+              ]) with
+        Comments = [ "A principal stops for good." ]
+    }
 
 let private initialState (variables: StateVariable list) : Definition =
     define
@@ -261,10 +260,15 @@ let specification (e: Emission) (variables: StateVariable list) : Unit list =
     let fault (kind: Mommie.Core.Syntax.Tree.FaultKind) (action: string list -> Definition) : Unit =
         Unit.Define(Staging.staged e (Deed.Fail kind) all action)
 
-    let crash = [ if e.Plan.Crashes then fault Mommie.Core.Syntax.Tree.FaultKind.Crash (crashAction e) ]
+    let crash =
+        [
+            if e.Plan.Crashes then
+                fault Mommie.Core.Syntax.Tree.FaultKind.Crash (crashAction e)
+        ]
 
     let restarts =
-        RestartActions.kinds e |> List.map (fun kind -> fault kind (fun own -> RestartActions.action e own kind))
+        RestartActions.kinds e
+        |> List.map (fun kind -> fault kind (fun own -> RestartActions.action e own kind))
 
     let steps = stepsOf nodes
 

@@ -133,7 +133,10 @@ let build (base': Emission) (moduleName: string) (name: string) (plan: Plan.Plan
     let values = ModelConstants.assign base' e plan atomNames
     let bound' = stateConstraint e plan
     let property = temporalProperty e plan
-    let constants = List.except (Staging.atoms e) atomNames @ ModelConstants.assignOwnOrders base' e plan values
+
+    let constants =
+        List.except (Staging.atoms e) atomNames
+        @ ModelConstants.assignOwnOrders base' e plan values
 
     // Operators that only the MODEL needs.
     let helpers = Demanded.demandedOperators e base'.Demands |> List.map snd |> List.rev

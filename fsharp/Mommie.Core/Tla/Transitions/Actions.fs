@@ -196,7 +196,10 @@ let private action
         @ (heldAfter |> List.map (fun (_, name, value) -> Define(name, value)))
         @ guards after t late
         @ (if form = Form.Timely then guards inTime t late else [])
-        @ (if form = Form.Idle then [] else Staging.guards e (Deed.Fire(role, t.Name)) self)
+        @ (if form = Form.Idle then
+               []
+           else
+               Staging.guards e (Deed.Fire(role, t.Name)) self)
 
     let held =
         (intake |> List.map (fun (r, _, held) -> r, held))

@@ -8,7 +8,8 @@ open Mommie.Core.Tla.Scope
 open Mommie.Core.Tla.Expressions
 
 /// Whether the module has the variable. It then serves one MODEL only.
-let isStaged (e: Emission) : bool = (Openings.resolution e.Plan.Model).IsSome
+let isStaged (e: Emission) : bool =
+    (Openings.resolution e.Plan.Model).IsSome
 
 let private atom (e: Emission) (name: string) : string = e.Names.Value(Key.atom name, name)
 let private stage (e: Emission) : Expr = Name(stateName e "stage")
@@ -17,7 +18,9 @@ let private isAt (e: Emission) (number: int) : Expr = equal (stage e) (Int(int64
 /// The MODEL's principals and values, if the module itself declares them.
 let atoms (e: Emission) : string list =
     if isStaged e then
-        List.collect snd (e.Plan.Model.Principals @ e.Plan.Model.Carriers) |> List.distinct |> List.map (atom e)
+        List.collect snd (e.Plan.Model.Principals @ e.Plan.Model.Carriers)
+        |> List.distinct
+        |> List.map (atom e)
     else
         []
 
@@ -42,14 +45,21 @@ let initial (e: Emission) : Expr =
     ||> List.foldBack (fun (script, first) others -> If(applies script, Set [ Int(int64 first) ], others))
 
 let private cues (e: Emission) (deed: Deed) : (int * Cue) list =
-    [ for s in Openings.stages e.Plan.Model do for cue in s.Beat.Cues do if cue.Deed = deed then s.Number, cue ]
+    [
+        for s in Openings.stages e.Plan.Model do
+            for cue in s.Beat.Cues do
+                if cue.Deed = deed then
+                    s.Number, cue
+    ]
 
 /// The scenario's conditions on the names of a trigger.
 let guards (e: Emission) (deed: Deed) (self: Expr) : Clause list =
     [
         for number, cue in cues e deed do
             for condition in Option.toList cue.Guard ->
-                Guard(Infix("=>", conj [ isAt e number; equal self (Name(atom e cue.Actor)) ], expr (outside e) condition))
+                Guard(
+                    Infix("=>", conj [ isAt e number; equal self (Name(atom e cue.Actor)) ], expr (outside e) condition)
+                )
     ]
 
 let private advanceName (e: Emission) : string = e.Names.Global("advance", "Advance")
@@ -57,7 +67,16 @@ let private advanceName (e: Emission) : string = e.Names.Global("advance", "Adva
 /// `Advance`, if the module is staged.
 let advance (e: Emission) : Definition list =
     let stages = Openings.stages e.Plan.Model
-    let last = Set(Int 0L :: [ for s in stages do if s.Next = 0 then Int(int64 s.Number) ])
+
+    let last =
+        Set(
+            Int 0L
+            :: [
+                for s in stages do
+                    if s.Next = 0 then
+                        Int(int64 s.Number)
+            ]
+        )
 
     [
         if isStaged e then
@@ -74,7 +93,10 @@ let advance (e: Emission) : Definition list =
             let next = If(isIn (stage e) last, Int 0L, Infix("+", stage e, Int 1L))
 
             { define name [] (conj (equal (Prime(stage e)) next :: expected)) with
-                Comments = [ $"The next stage of SCENARIO {e.Plan.Model.Opening.Value.Scenario.Title}, if its EXPECTs hold." ]
+                Comments =
+                    [
+                        $"The next stage of SCENARIO {e.Plan.Model.Opening.Value.Scenario.Title}, if its EXPECTs hold."
+                    ]
             }
     ]
 
@@ -82,12 +104,25 @@ let advance (e: Emission) : Definition list =
 let staged (e: Emission) (deed: Deed) (all: string list) (action: string list -> Definition) : Definition =
     if isStaged e then
         let d = action (List.except [ stateName e "stage" ] all)
-        let admitted = Set [ for number, cue in cues e deed -> Tuple [ Int(int64 number); Name(atom e cue.Actor) ] ]
-        let isAdmitted = disj [ isAt e 0; isIn (Tuple [ stage e; Name d.Parameters.Head.Name ]) admitted ]
-        { d with Body = conj [ Effects.asValue isAdmitted; d.Body; Name(advanceName e) ] }
+
+        let admitted =
+            Set
+                [
+                    for number, cue in cues e deed -> Tuple [ Int(int64 number); Name(atom e cue.Actor) ]
+                ]
+
+        let isAdmitted =
+            disj [ isAt e 0; isIn (Tuple [ stage e; Name d.Parameters.Head.Name ]) admitted ]
+
+        { d with
+            Body = conj [ Effects.asValue isAdmitted; d.Body; Name(advanceName e) ]
+        }
     else
         action all
 
 /// That no fair run stops within the scenario.
 let fairness (e: Emission) : Expr list =
-    [ if isStaged e && e.Plan.Live.IsSome then Prefix("[]", Prefix("<>", isAt e 0)) ]
+    [
+        if isStaged e && e.Plan.Live.IsSome then
+            Prefix("[]", Prefix("<>", isAt e 0))
+    ]

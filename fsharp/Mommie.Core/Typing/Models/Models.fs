@@ -159,7 +159,14 @@ let private bindings (ctx: Context) (d: Declared) (items: S.ModelItem list) =
         | _ -> bound)
 
 /// Types a MODEL but for its START. Also returns its own names.
-let model (ctx: Context) (d: Declared) (name: S.Name) (items: S.ModelItem list) doc (span: Span) : M.Model * Map<string, Atom * Span> =
+let model
+    (ctx: Context)
+    (d: Declared)
+    (name: S.Name)
+    (items: S.ModelItem list)
+    doc
+    (span: Span)
+    : M.Model * Map<string, Atom * Span> =
     let bound' = bindings ctx d items
     missing ctx name d bound'
     let principals, carriers, names = ModelNames.atoms ctx d.Roles d.Opaque bound'

@@ -13,10 +13,20 @@ module M = Mommie.Core.Model.Tree
 /// The scope of a condition on a state of the MODEL. A trigger's names hide the MODEL's.
 let scopeOf (model: M.Model) (binders: M.Binder list) : Scope =
     let roles (name: string) : string list =
-        [ for role, members in model.Principals do if List.contains name members then role ]
+        [
+            for role, members in model.Principals do
+                if List.contains name members then
+                    role
+        ]
 
     let local (b: M.Binder) : string * LocalName =
-        b.Name, { What = "a name of the trigger"; At = b.Span; Type = Now b.Type; Forbidden = None }
+        b.Name,
+        {
+            What = "a name of the trigger"
+            At = b.Span
+            Type = Now b.Type
+            Forbidden = None
+        }
 
     { closedScope "a SCENARIO" with
         Global = Allowed
@@ -31,13 +41,25 @@ let scopeOf (model: M.Model) (binders: M.Binder list) : Scope =
     }
 
 let private bool (span: Span) (op: S.BinaryOp) (a: M.Expr) (b: M.Expr) : M.Expr =
-    { Node = M.Binary(op, a, b); Type = TBool; Span = span }
+    {
+        Node = M.Binary(op, a, b)
+        Type = TBool
+        Span = span
+    }
 
 /// Types the steps of scenarios for one MODEL, whose own names are `atoms`.
 [<Sealed>]
 type private Typer(ctx: Context, program: M.Program, model: M.Model, atoms: Map<string, Atom * Span>) =
     let expect (binders: M.Binder list) (t: Type) (suffix: string) (e: S.Expr) : M.Expr =
-        expectAs ctx (Expressions.infer ctx) { scopeOf model binders with Atoms = atoms } t suffix e
+        expectAs
+            ctx
+            (Expressions.infer ctx)
+            { scopeOf model binders with
+                Atoms = atoms
+            }
+            t
+            suffix
+            e
 
     let rolesOf (p: S.Name) : string list option =
         match atoms.TryFind p.Text with
@@ -53,11 +75,24 @@ type private Typer(ctx: Context, program: M.Program, model: M.Model, atoms: Map<
     let nodesOf (roles: string list) : M.Node list =
         program.Nodes |> List.filter (fun n -> List.contains n.Role roles)
 
-    let guard (t: M.Transition) (action: S.Name) (arguments: S.Expr list option) (where: S.Expr option) : M.Expr option =
+    let guard
+        (t: M.Transition)
+        (action: S.Name)
+        (arguments: S.Expr list option)
+        (where: S.Expr option)
+        : M.Expr option =
         let parameters = t.On |> Option.fold (fun _ -> snd) []
 
         let equal (b: M.Binder) (e: S.Expr) : M.Expr =
-            bool e.Span S.BinaryOp.Equal { Node = M.Local b.Name; Type = b.Type; Span = e.Span } (expect [] b.Type $" for {b.Name}" e)
+            bool
+                e.Span
+                S.BinaryOp.Equal
+                {
+                    Node = M.Local b.Name
+                    Type = b.Type
+                    Span = e.Span
+                }
+                (expect [] b.Type $" for {b.Name}" e)
 
         let names = M.instanceBinders t @ List.collect M.patternBinders t.When
 
@@ -65,17 +100,35 @@ type private Typer(ctx: Context, program: M.Program, model: M.Model, atoms: Map<
             match arguments with
             | Some given when given.Length = parameters.Length -> yield! List.map2 equal parameters given
             | Some given ->
-                error ctx "MOM2104" action.Span $"expected {parameters.Length} arguments for '{action.Text}', found {given.Length}" "Give all the arguments, or leave out the parentheses."
+                error
+                    ctx
+                    "MOM2104"
+                    action.Span
+                    $"expected {parameters.Length} arguments for '{action.Text}', found {given.Length}"
+                    "Give all the arguments, or leave out the parentheses."
             | None -> ()
             for e in Option.toList where -> expect names TBool " after WHERE" e
         ]
         |> List.fold (fun all e -> Some(all |> Option.fold (fun _ a -> bool e.Span S.BinaryOp.And a e) e)) None
 
-    let firings (p: S.Name) (action: S.Name) (arguments: S.Expr list option) (where: S.Expr option) (roles: string list) : M.Cue list =
-        let all = [ for n in nodesOf roles do for t in n.Transitions -> n.Role, t ]
+    let firings
+        (p: S.Name)
+        (action: S.Name)
+        (arguments: S.Expr list option)
+        (where: S.Expr option)
+        (roles: string list)
+        : M.Cue list =
+        let all =
+            [
+                for n in nodesOf roles do
+                    for t in n.Transitions -> n.Role, t
+            ]
+
         let inputOf (t: M.Transition) : string option = Option.map fst t.On
 
-        for node in ctx.Symbols.Nodes |> List.filter (fun n -> List.contains n.Role roles && arguments.IsSome) do
+        for node in
+            ctx.Symbols.Nodes
+            |> List.filter (fun n -> List.contains n.Role roles && arguments.IsSome) do
             referNode ctx.Reporter node action
 
         let found =
@@ -84,17 +137,36 @@ type private Typer(ctx: Context, program: M.Program, model: M.Model, atoms: Map<
             | named -> named
 
         if found.IsEmpty then
-            mendName ctx.Reporter (all |> List.collect (fun (_, t) -> t.Name :: Option.toList (inputOf t))) action.Text "Name a TRANSITION, or an INPUT with its arguments."
+            mendName
+                ctx.Reporter
+                (all |> List.collect (fun (_, t) -> t.Name :: Option.toList (inputOf t)))
+                action.Text
+                "Name a TRANSITION, or an INPUT with its arguments."
             |> misnamed ctx "MOM2615" action.Span $"{p.Text} has no transition or input '{action.Text}'"
 
-        [ for role, t in found -> { Actor = p.Text; Deed = M.Deed.Fire(role, t.Name); Guard = guard t action arguments where } ]
+        [
+            for role, t in found ->
+                {
+                    Actor = p.Text
+                    Deed = M.Deed.Fire(role, t.Name)
+                    Guard = guard t action arguments where
+                }
+        ]
 
     let plain (p: S.Name) (lack: string, fix: string) (deeds: string list -> M.Deed list) : M.Cue list =
         match rolesOf p |> Option.map deeds with
         | Some [] ->
             error ctx "MOM2615" p.Span lack fix
             []
-        | found -> [ for deed in defaultArg found [] -> { Actor = p.Text; Deed = deed; Guard = None } ]
+        | found ->
+            [
+                for deed in defaultArg found [] ->
+                    {
+                        Actor = p.Text
+                        Deed = deed
+                        Guard = None
+                    }
+            ]
 
     member _.Step(item: S.ScenarioItem) : M.ScenarioStep =
         match item with
@@ -104,27 +176,57 @@ type private Typer(ctx: Context, program: M.Program, model: M.Model, atoms: Map<
             M.ScenarioStep.Take(rolesOf p |> Option.fold (fun _ -> firings p action arguments where) [])
         | S.ScenarioItem.Init p ->
             plain p ($"{p.Text} has no INIT", "Remove this step.") (fun roles ->
-                [ for n in nodesOf roles do if n.Init.IsSome then M.Deed.Init n.Role ])
+                [
+                    for n in nodesOf roles do
+                        if n.Init.IsSome then
+                            M.Deed.Init n.Role
+                ])
             |> M.ScenarioStep.Take
         | S.ScenarioItem.Fail(kind, p) ->
             let word = Mommie.Core.Syntax.Spelling.faultName kind
 
             plain p ($"FAULTS has no {word} clause for {p.Text}", "Add one, or remove this step.") (fun roles ->
                 [
-                    if program.Faults @ program.Restarts |> List.exists (fun f -> f.Kind = kind && List.contains f.Role roles) then
+                    if
+                        program.Faults @ program.Restarts
+                        |> List.exists (fun f -> f.Kind = kind && List.contains f.Role roles)
+                    then
                         M.Deed.Fail kind
                 ])
             |> M.ScenarioStep.Take
 
 /// Adds the SCENARIOs and STARTs. `atoms`: the names of each MODEL, in the order of `program.Models`.
 let attach (ctx: Context) (written: S.Program) (atoms: Map<string, Atom * Span> list) (program: M.Program) : M.Program =
-    let declared = [ for d in written.Declarations do match d with | S.Scenario(n, within, steps, _, span) -> n, within, steps, span | _ -> () ]
-    let items = [ for d in written.Declarations do match d with | S.Model(_, items, _, _) -> items | _ -> () ]
+    let declared =
+        [
+            for d in written.Declarations do
+                match d with
+                | S.Scenario(n, within, steps, _, span) -> n, within, steps, span
+                | _ -> ()
+        ]
+
+    let items =
+        [
+            for d in written.Declarations do
+                match d with
+                | S.Model(_, items, _, _) -> items
+                | _ -> ()
+        ]
+
     let models = List.zip program.Models atoms
 
-    let typed (model: M.Model, names: Map<string, Atom * Span>) (n: S.Name, _: S.Name, steps: (S.ScenarioItem * Span) list, span: Span) : M.Scenario =
+    let typed
+        (model: M.Model, names: Map<string, Atom * Span>)
+        (n: S.Name, _: S.Name, steps: (S.ScenarioItem * Span) list, span: Span)
+        : M.Scenario =
         let typer = Typer(ctx, program, model, names)
-        { Title = n.Text; RunsIn = model.Name; Outline = [ for item, at in steps -> typer.Step item, at ]; DeclaredAt = span }
+
+        {
+            Title = n.Text
+            RunsIn = model.Name
+            Outline = [ for item, at in steps -> typer.Step item, at ]
+            DeclaredAt = span
+        }
 
     let find (what: string) (nameOf: 'a -> string) (all: 'a list) (n: S.Name) : 'a option =
         let found = all |> List.tryFind (nameOf >> (=) n.Text)
@@ -136,7 +238,11 @@ let attach (ctx: Context) (written: S.Program) (atoms: Map<string, Atom * Span> 
         found
 
     let opened (model: M.Model, names: Map<string, Atom * Span>) (own: S.ModelItem list) : M.Model =
-        let starts = own |> List.choose (function S.StartAt(n, _) -> Some n | _ -> None)
+        let starts =
+            own
+            |> List.choose (function
+                | S.StartAt(n, _) -> Some n
+                | _ -> None)
 
         for n in List.skip (min 1 starts.Length) starts do
             error ctx "MOM2611" n.Span "START stands twice in this MODEL" "Keep one of them."
@@ -145,7 +251,11 @@ let attach (ctx: Context) (written: S.Program) (atoms: Map<string, Atom * Span> 
             Opening =
                 List.tryHead starts
                 |> Option.bind (find "SCENARIO" (fun (n: S.Name, _, _, _) -> n.Text) declared)
-                |> Option.map (fun found -> { Scenario = typed (model, names) found; Resolved = None })
+                |> Option.map (fun found ->
+                    {
+                        Scenario = typed (model, names) found
+                        Resolved = None
+                    })
         }
 
     { program with
@@ -153,6 +263,7 @@ let attach (ctx: Context) (written: S.Program) (atoms: Map<string, Atom * Span> 
         Scenarios =
             [
                 for _, within, _, _ as scenario in declared do
-                    for model in Option.toList (find "MODEL" (fun (m: M.Model, _) -> m.Name) models within) -> typed model scenario
+                    for model in Option.toList (find "MODEL" (fun (m: M.Model, _) -> m.Name) models within) ->
+                        typed model scenario
             ]
     }

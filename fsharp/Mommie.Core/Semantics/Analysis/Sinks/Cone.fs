@@ -102,7 +102,11 @@ let inside (program: Program) (record: string) =
 /// What the checked formulas read.
 let seeds (program: Program) (model: Model) (invariants: Property list) =
     let formulas =
-        Reads.inProgram program ((invariants |> List.map _.Formula) @ model.GlobalBounds @ Walk.openingExprs model)
+        Reads.inProgram
+            program
+            ((invariants |> List.map _.Formula)
+             @ model.GlobalBounds
+             @ Walk.openingExprs model)
 
     let fromFormulas =
         [
@@ -233,7 +237,12 @@ let private grow (program: Program) (cone: Cone) : Cone =
             node.Transitions
             |> List.fold
                 (fun (cone: Cone) t ->
-                    if retires || cone.Transitions.Contains(node.Role, t.Name) || changes t.Body || not (harmlessTransition t) then
+                    if
+                        retires
+                        || cone.Transitions.Contains(node.Role, t.Name)
+                        || changes t.Body
+                        || not (harmlessTransition t)
+                    then
                         add
                             (Some t)
                             t.Body

@@ -103,7 +103,13 @@ let prune (program: Program) (model: Model) (invariants: Property list) : Progra
                 Variables = variables
                 Records = Set.unionMany (published |> Set.toList |> List.map (inside program))
                 Transitions =
-                    set [ for n in program.Nodes do for t in n.Transitions do if Openings.mayFire model n.Role t.Name then n.Role, t.Name ]
+                    set
+                        [
+                            for n in program.Nodes do
+                                for t in n.Transitions do
+                                    if Openings.mayFire model n.Role t.Name then
+                                        n.Role, t.Name
+                        ]
             }
 
     // A function that nothing kept calls may read what is left out.

@@ -16,7 +16,13 @@ open Mommie.Core.Semantics.Firing
 let cueOf (world: World) (move: StepId) : Cue option =
     let by (deed: Plan.NodePlan -> Deed) : Cue option =
         let node = world.Instances[move.Instance]
-        Some { Actor = node.Principal.Text; Deed = deed node.Plan; Guard = None }
+
+        Some
+            {
+                Actor = node.Principal.Text
+                Deed = deed node.Plan
+                Guard = None
+            }
 
     match move.Kind with
     | Trace.StepKind.Transition -> by (fun n -> Deed.Fire(n.Node.Role, n.Transitions[move.Transition].Transition.Name))
@@ -84,8 +90,12 @@ type internal Guide(started: Start.Started, firing: Firing) =
         | Some stage when (cueOf world move).IsSome ->
             let isAdmitted =
                 cueFor world stage.Beat.Cues move
-                |> Option.exists (_.Guard >> Option.forall (fun e -> evaluator.Value.Holds(e, state, firing.Details.Bindings)))
-                && (isNull next || stage.Beat.Expects |> List.forall (fun e -> evaluator.Value.Holds(e, next, [])))
+                |> Option.exists (
+                    _.Guard
+                    >> Option.forall (fun e -> evaluator.Value.Holds(e, state, firing.Details.Bindings))
+                )
+                && (isNull next
+                    || stage.Beat.Expects |> List.forall (fun e -> evaluator.Value.Holds(e, next, [])))
 
             if isAdmitted && not (isNull next) then
                 next[world.StageAt] <- ofInt (int64 stage.Next)

@@ -371,7 +371,9 @@ let private opens (started: Started) : State -> bool =
         match List.tryFind applies entries with
         | Some(script, stage) ->
             s[started.World.StageAt] <- ofInt (int64 stage)
-            script.Requires |> List.forall (closed started.Compiler started.Liar s >> isTrue)
+
+            script.Requires
+            |> List.forall (closed started.Compiler started.Liar s >> isTrue)
         | None -> started.World.StageAt < 0
 
 /// As `initial`, in a context that may know what the application has answered.

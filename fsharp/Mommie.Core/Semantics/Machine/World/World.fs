@@ -174,7 +174,8 @@ type World =
 let isByzantine (s: State) (p: Value) = contains s[Place.byz] p
 
 /// Whether the run has yet to finish the scenario of its START.
-let isInOpening (world: World) (s: State) : bool = world.StageAt >= 0 && s[world.StageAt].Number > 0L
+let isInOpening (world: World) (s: State) : bool =
+    world.StageAt >= 0 && s[world.StageAt].Number > 0L
 
 /// Takes the places of the citations that are state.
 let private placeCitations (take: unit -> int) (live: Liveness) : CitationPlaces list =

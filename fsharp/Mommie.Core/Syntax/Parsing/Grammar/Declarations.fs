@@ -443,8 +443,9 @@ let private model: P<Declaration> =
         Model(n, items, doc, span))
 
 let private scenario: P<Declaration> =
-    documented (tuple3 (word "SCENARIO" >>. name) (keyword "IN" >>. name) (block '{' '}' never Scenarios.step)) (fun (n, within, steps) doc span ->
-        Scenario(n, within, steps, doc, span))
+    documented
+        (tuple3 (word "SCENARIO" >>. name) (keyword "IN" >>. name) (block '{' '}' never Scenarios.step))
+        (fun (n, within, steps) doc span -> Scenario(n, within, steps, doc, span))
 
 let private declaration: P<Declaration> =
     let table =

@@ -213,7 +213,9 @@ let beginsReachable (s: Stream) : bool =
 
 /// Whether `SCENARIO n IN` follows. SCENARIO is not reserved, and can be a binder.
 let beginsScenario (s: Stream) : bool =
-    peekText s = "SCENARIO" && peekAt s 1 = Tokens.Identifier && peekAt s 2 = Tokens.keyword "IN"
+    peekText s = "SCENARIO"
+    && peekAt s 1 = Tokens.Identifier
+    && peekAt s 2 = Tokens.keyword "IN"
 
 /// Whether `STABLE VAR` follows.
 let beginsStable (s: Stream) : bool =

@@ -35,6 +35,9 @@ let private unlessNode: P<ScenarioItem> =
 /// One step with its semicolon. A principal may be called EXPECT or RESTART.
 let step: P<ScenarioItem * Span> =
     let item (s: Stream) : Reply<ScenarioItem> =
-        if peek s = Tokens.Identifier && peekAt s 1 = '.' then atNode s else unlessNode s
+        if peek s = Tokens.Identifier && peekAt s 1 = '.' then
+            atNode s
+        else
+            unlessNode s
 
     spanned item .>> semicolon |>> fun struct (found, span) -> found, span

@@ -1,0 +1,267 @@
+namespace Mommie.Api
+
+open System.Collections.Generic
+open System.Threading
+open Mommie.Core
+open Mommie.Core.Text
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+open Mommie.Checking
+open Mommie.Checking.Scenarios
+
+/// The answer to one request of an exploration.
+type ExplorationReply =
+    {
+        Lines: IReadOnlyList<string>
+        /// Steps to show before the lines.
+        Steps: IReadOnlyList<TraceStep>
+        /// Not empty if the request was refused.
+        Diagnostics: IReadOnlyList<Mommie.Api.Diagnostic>
+    }
+
+/// A run of a MODEL that is extended one step at a time.
+[<Sealed>]
+type Exploration private (written: Syntax.Tree.Program, program: Program, model: Model, stepper: Stepper.Stepper) =
+    static let reply
+        (lines: string list)
+        (steps: TraceStep seq)
+        (problems: Mommie.Core.Text.Diagnostic list)
+        : ExplorationReply =
+        {
+            Lines = Convert.strings lines
+            Steps = Seq.toArray steps
+            Diagnostics = Convert.diagnostics problems
+        }
+
+    static let refusal (message: string) (fix: string) : Mommie.Core.Text.Diagnostic =
+        Diagnostic.error "MOM4031" Span.none message |> Diagnostic.withMend fix
+
+    static let guarded
+        (work: unit -> Result<'a, Mommie.Core.Text.Diagnostic list>)
+        : Result<'a, Mommie.Core.Text.Diagnostic list> =
+        try
+            work ()
+        with
+        | World.NoValue(span, message, _) -> Error [ Diagnostic.error "MOM4003" span message ]
+        | World.TooLarge message -> Error [ Diagnostic.error "MOM4011" Span.none message ]
+
+    static let answer
+        (work: unit -> Result<string list * TraceStep seq, Mommie.Core.Text.Diagnostic list>)
+        : ExplorationReply =
+        match guarded work with
+        | Ok(lines, steps) -> reply lines steps []
+        | Error problems -> reply [] [] problems
+
+    static let choose
+        (what: string)
+        (nameOf: 'a -> string)
+        (all: 'a list)
+        (name: string)
+        : Result<'a, Mommie.Core.Text.Diagnostic list> =
+        match all |> List.filter (fun item -> name = "" || nameOf item = name) with
+        | [ one ] -> Ok one
+        | _ when all.IsEmpty -> Error [ refusal $"the program has no {what}" "Declare one." ]
+        | _ ->
+            let problem =
+                if name = "" then
+                    $"the program has more than one {what}"
+                else
+                    $"the program has no {what} {name}"
+
+            Error
+                [
+                    refusal problem $"""Name one of {all |> List.map nameOf |> String.concat ", "}."""
+                ]
+
+    /// The MODEL to explore, and the run to begin with.
+    static let origin
+        (program: Program)
+        (model: string, scenario: string, trace: SourceText option)
+        (cancel: CancellationToken)
+        =
+        let named (otherwise: string) =
+            choose "MODEL" (fun (m: Model) -> m.Name) program.Models (if model = "" then otherwise else model)
+
+        let matched
+            (within: Model)
+            (s: Scenario)
+            : Result<Model * Trace.Trace option, Mommie.Core.Text.Diagnostic list> =
+            match Resolving.test { Result.defaults with Cancel = cancel } program within s with
+            // A scenario without a match is explored from its longest prefix.
+            | { Run = Some run } -> Ok(within, Some run.Trace)
+            | failed -> Error(Option.toList failed.Problem)
+
+        match trace with
+        | Some text ->
+            TraceFile.read text.Path text.Text
+            |> Result.bind (fun run -> named run.Model |> Result.map (fun m -> m, Some run.Trace))
+        | None when scenario <> "" ->
+            choose "SCENARIO" _.Title program.Scenarios scenario
+            |> Result.bind (fun s ->
+                named s.RunsIn
+                |> Result.bind (fun m ->
+                    match m.Opening with
+                    | _ when m.Name = s.RunsIn -> matched m s
+                    | Some opening when opening.Scenario.Title = s.Title -> matched m opening.Scenario
+                    | _ ->
+                        Error
+                            [
+                                refusal
+                                    $"SCENARIO {s.Title} runs in MODEL {s.RunsIn}, not in {m.Name}"
+                                    "Leave out --model."
+                            ]))
+        | None ->
+            named ""
+            |> Result.bind (fun m -> m.Opening |> Option.fold (fun _ o -> matched m o.Scenario) (Ok(m, None)))
+
+    let numbered (choices: (int * Stepper.Choice) list) : string list =
+        [
+            for index, choice in choices do
+                let step = choice.Step
+                let given = [ for b in step.Bindings -> $"{b.Name} = {TraceValue.show b.Value}" ]
+
+                let results =
+                    [
+                        for a in step.Answers -> $"{Trace.callText a.Extern a.Arguments} = {TraceValue.show a.Value}"
+                    ]
+
+                let notes =
+                    [
+                        if step.Changes |> List.exists (fun c -> c.Node = "" && c.Name = "duplicates") then
+                            "(duplicate)"
+                        if step.Fails then
+                            "(fails)"
+                    ]
+
+                $"""{index + 1, 3}  {ScenarioText.label step}  {String.concat ", " (given @ results @ notes)}"""
+                    .TrimEnd()
+        ]
+
+    let take (choice: Stepper.Choice) : Result<string list * TraceStep seq, Mommie.Core.Text.Diagnostic list> =
+        match stepper.Take choice with
+        | Ok() -> Ok(stepper.Remarks, Seq.singleton (Seq.last (Convert.trace stepper.Trace)))
+        | Error why ->
+            Error
+                [
+                    refusal $"{ScenarioText.label choice.Step} fails: {why}" "Take another step."
+                ]
+
+    /// Opens an exploration, or says why not. An empty name, or a null trace, is one that was not given.
+    static member Open
+        (source: SourceText, model: string, scenario: string, trace: SourceText | null, cancel: CancellationToken)
+        : struct ((Exploration | null) * IReadOnlyList<Mommie.Api.Diagnostic>) =
+        let loaded = Load.program source
+
+        let opened (written: Syntax.Tree.Program) (program: Program) (chosen: Model, run: Trace.Trace option) =
+            let crashes = run |> Option.exists (_.Steps >> List.exists _.Kind.IsCrash)
+
+            Stepper.Stepper.Of(program, chosen, crashes)
+            |> Result.bind (fun stepper ->
+                if Option.forall stepper.Follow run then
+                    Ok(Exploration(written, program, chosen, stepper))
+                else
+                    Error
+                        [
+                            refusal
+                                $"MODEL {chosen.Name} has no such run"
+                                "`mommie replay` names the first invalid step."
+                        ])
+
+        match loaded.Written, loaded.Program with
+        | Some written, Some program ->
+            match
+                guarded (fun () ->
+                    origin program (model, scenario, Option.ofObj trace) cancel
+                    |> Result.bind (opened written program))
+            with
+            | Ok exploration -> struct (exploration, [||])
+            | Error problems -> struct (null, Convert.diagnostics problems)
+        | _ -> struct (null, Convert.diagnostics loaded.Diagnostics)
+
+    /// The enabled steps, numbered from 1.
+    member _.List() : ExplorationReply =
+        answer (fun () ->
+            match stepper.Choices with
+            | [] -> Ok([ "no step is enabled" ], [])
+            | choices -> Ok(numbered (List.indexed choices), []))
+
+    /// Takes the step with this number, or the only one with this label, such as `r1.Timeout`.
+    member _.Take(which: string) : ExplorationReply =
+        answer (fun () ->
+            match
+                List.indexed stepper.Choices
+                |> List.filter (fun (i, c) -> string (i + 1) = which || ScenarioText.label c.Step = which)
+            with
+            | [ _, choice ] -> take choice
+            | [] ->
+                Error
+                    [
+                        refusal
+                            $"'{which}' is neither a command nor an enabled step"
+                            "Type `list` for the steps, or `help`."
+                    ]
+            | several ->
+                Error
+                    [
+                        refusal
+                            $"{which} is enabled in {several.Length} ways"
+                            $"Type `list`, and give a number from {fst several.Head + 1} to {fst (List.last several) + 1}."
+                    ])
+
+    /// Undoes the last step.
+    member _.Undo() : ExplorationReply =
+        answer (fun () ->
+            if stepper.Undo() then
+                Ok([], [])
+            else
+                Error [ refusal "there is no step to undo" "Take a step first." ])
+
+    /// The value of an expression, which may read `p.x` and PUBLISHED.
+    member _.Evaluate(text: string) : ExplorationReply =
+        answer (fun () ->
+            match Syntax.Parser.parseExpression "expression" text with
+            | Some e, _ ->
+                Typing.Check.inModel written model e
+                |> Result.map (fun typed -> [ stepper.Evaluate typed ], Seq.empty)
+            | None, problems -> Error problems)
+
+    /// The variables of the honest nodes.
+    member _.State() : ExplorationReply =
+        answer (fun () ->
+            Ok(
+                [
+                    for v in stepper.Variables -> $"{v.Node}.{v.Name} = {TraceValue.show v.After}"
+                ]
+                @ stepper.Remarks,
+                []
+            ))
+
+    /// The run so far.
+    member _.Run() : ExplorationReply =
+        answer (fun () -> Ok([], Convert.trace stepper.Trace))
+
+    /// The run so far as a SCENARIO.
+    member _.Scenario(title: string) : ExplorationReply =
+        answer (fun () -> Ok(ScenarioText.print program model title stepper.Alternatives, []))
+
+    /// Lists the initial states or, given a number, begins again at that one.
+    member _.Start(which: string) : ExplorationReply =
+        let describe (index: int) (start: Trace.Start) : string =
+            $"""{index + 1, 3}  {Trace.chosen start
+                                 |> List.map (fun (what, value) -> $"{what} = {value}")
+                                 |> String.concat ", "}"""
+
+        answer (fun () ->
+            match System.Int32.TryParse which with
+            | true, number when number >= 1 && number <= Seq.length stepper.Starts ->
+                stepper.Begin(number - 1)
+                Ok([], Convert.trace stepper.Trace)
+            | _ when which = "" ->
+                Ok(
+                    stepper.Starts
+                    |> Seq.truncate Stepper.mostListed
+                    |> Seq.mapi describe
+                    |> List.ofSeq,
+                    []
+                )
+            | _ -> Error [ refusal $"there is no initial state '{which}'" "Type `start` to list them." ])

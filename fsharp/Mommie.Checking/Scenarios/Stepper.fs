@@ -1,0 +1,218 @@
+/// A run that a person extends and undoes one step at a time.
+module Mommie.Checking.Scenarios.Stepper
+
+open Mommie.Core.Text
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+open Mommie.Core.Semantics.Value
+open Mommie.Core.Semantics.World
+open Mommie.Core.Semantics.View
+open Mommie.Core.Semantics.Firing
+open Mommie.Core.Semantics.Step
+open Mommie.Checking
+open Mommie.Checking.Runs
+
+/// At most this many initial states, and outcomes of one transition at one node, are listed.
+let mostListed: int = 200
+
+/// A step that is enabled.
+type Choice =
+    {
+        Step: Trace.Step
+        /// the state after it, or why there is none
+        After: Result<State, string>
+    }
+
+/// Whether a step of this machine is the one that a trace of any machine tells.
+let private isLike (told: Trace.Step) (own: Trace.Step) : bool =
+    let agrees (change: Trace.Change) : bool =
+        change.Name.Contains ' '
+        || own.Changes
+           |> List.forall (fun c ->
+               c.Node <> change.Node
+               || c.Name <> change.Name
+               || StepDiagnosis.normal c.After = StepDiagnosis.normal change.After)
+
+    (own.Kind, own.Node, own.Transition, own.Fails) = (told.Kind, told.Node, told.Transition, told.Fails)
+    && Set.isSubset (TraceDifference.bindings told) (TraceDifference.bindings own)
+    && List.forall agrees told.Changes
+
+/// Its members raise `NoValue` and `TooLarge`.
+[<Sealed>]
+type Stepper private (started: Start.Started, starts: State[]) =
+    let world: World = started.World
+    let machine = Machine(started, Tracing = true)
+    let bound = StateConditions.bound started (Start.context started)
+    let mutable first: State = starts[0]
+
+    /// the latest first
+    let mutable taken: (Trace.Step * State) list = []
+
+    let enabled (most: int) (isWanted: StepId -> bool) (state: State, number: int) : Choice list =
+        let found = ResizeArray<Choice>()
+
+        for move in Array.filter isWanted machine.Moves do
+            let limit = int64 found.Count + int64 most
+
+            let note (id: StepId) (next: View) (failure: Failure option) : unit =
+                let after =
+                    match next with
+                    | :? Plain as plain -> plain.Values
+                    | _ -> [||]
+
+                if int64 found.Count < limit then
+                    found.Add
+                        {
+                            Step = TraceBuilder.step world number id machine.Details state after
+                            After = failure |> Option.fold (fun _ f -> Error f.Message) (Ok after)
+                        }
+                else
+                    machine.Enough <- true
+
+            machine.Move(move, Plain state, ViewVisit note)
+
+        found
+        |> Seq.distinctBy (fun c -> c.Step.Node, c.Step.Transition, c.Step.Bindings, Result.map fingerprint c.After)
+        |> List.ofSeq
+
+    let alike (step: Trace.Step) (state: State, number: int) : Choice list =
+        let isIt (move: StepId) : bool =
+            let node = world.Instances[move.Instance]
+
+            move.Kind = step.Kind
+            && node.Principal.Text = step.Node
+            && (not move.Kind.IsTransition
+                || node.Plan.Transitions[move.Transition].Transition.Name = step.Transition)
+
+        enabled System.Int32.MaxValue isIt (state, number)
+
+    let rec along
+        (state: State)
+        (sofar: (Trace.Step * State) list)
+        (steps: Trace.Step list)
+        : (Trace.Step * State) list option =
+        match steps with
+        | []
+        | { Fails = true } :: _ -> Some sofar
+        | told :: rest ->
+            alike told (state, sofar.Length + 1)
+            |> List.filter (_.Step >> isLike told)
+            |> List.tryPick (fun c ->
+                c.After
+                |> Result.toOption
+                |> Option.bind (fun next -> along next ((c.Step, next) :: sofar) rest))
+
+    /// A stepper at the MODEL's first initial state. `crashes`: whether a crash is a step.
+    static member Of(program: Program, model: Model, crashes: bool) : Result<Stepper, Diagnostic list> =
+        let reductions =
+            Set
+                [
+                    Plan.Deliver
+                    Plan.Lies
+                    if not crashes then
+                        Plan.Crash
+                ]
+
+        let plan = Plan.make reductions program { model with Opening = None }
+
+        (if plan.Problems.IsEmpty then
+             Start.start plan
+         else
+             Error plan.Problems)
+        |> Result.bind (fun started ->
+            started.Compiler.OneLieForAll <- false
+            let starts = ResizeArray<State>()
+
+            match Start.assumptions started, Start.placements started with
+            | [], Ok placements ->
+                Start.initial started placements starts.Add
+                Ok(Stepper(started, starts.ToArray()))
+            | [], Error problem -> Error [ problem ]
+            | problems, _ -> Error problems)
+
+    /// What is chosen before the first step, for each initial state.
+    member _.Starts: Trace.Start seq = starts |> Seq.map (TraceBuilder.start world >> fst)
+
+    /// The state after the steps taken.
+    member _.State: State = taken |> List.tryHead |> Option.fold (fun _ -> snd) first
+
+    /// The run so far.
+    member _.Trace: Trace.Trace =
+        let chosen, variables = TraceBuilder.start world first
+
+        {
+            Start = chosen
+            Initial = variables
+            Steps = List.rev (List.map fst taken)
+            Cycle = None
+        }
+
+    /// The variables of the honest nodes.
+    member this.Variables: Trace.Change list = snd (TraceBuilder.start world this.State)
+
+    /// The enabled steps.
+    member this.Choices: Choice list =
+        enabled mostListed (fun _ -> true) (this.State, taken.Length + 1)
+
+    /// Each step taken, with all the steps of its transition and node that were enabled before it.
+    member _.Alternatives: (Trace.Step * Trace.Step list) list =
+        let run = List.rev taken
+
+        List.zip run (List.truncate run.Length (first :: List.map snd run))
+        |> List.map (fun ((step, _), before) -> step, alike step (before, step.Number) |> List.map _.Step)
+
+    /// What is wrong with the state: the invariants that it violates, and whether it is outside BOUND.
+    member this.Remarks: string list =
+        [
+            for p in world.Plan.Invariants do
+                if
+                    not (StateConditions.condition started (Start.context started) p.Formula (Plain this.State)).IsTrue
+                then
+                    $"{p.Name} is violated"
+            if not (bound (Plain this.State)).IsTrue then
+                "the state is outside BOUND"
+        ]
+
+    /// The value of an expression in the state, as text.
+    member this.Evaluate(e: Expr) : string =
+        Show.value world.Program (Guiding.Evaluator(started).Value(e, Plain this.State, [])).Value
+
+    /// Begins again at one of `Starts`.
+    member _.Begin(index: int) : unit =
+        first <- starts[index]
+        taken <- []
+
+    /// Takes one of `Choices`, unless it fails.
+    member _.Take(choice: Choice) : Result<unit, string> =
+        choice.After |> Result.map (fun next -> taken <- (choice.Step, next) :: taken)
+
+    /// Undoes the last step, if there is one.
+    member _.Undo() : bool =
+        let had = not taken.IsEmpty
+        taken <- List.skip (min 1 taken.Length) taken
+        had
+
+    /// Takes the steps of a trace, up to one that fails. Arrivals are part of the firings that use them. False if the MODEL has no such run.
+    member _.Follow(trace: Trace.Trace) : bool =
+        let steps =
+            trace.Steps
+            |> List.filter (fun s -> not (s.Kind.IsDeliver || s.Kind.IsCall || s.Kind.IsLie))
+
+        let fits (start: State) : bool =
+            let own, told = fst (TraceBuilder.start world start), trace.Start
+
+            own.Byzantine = told.Byzantine
+            && (own.MayCrash.IsNone || told.MayCrash.IsNone || own.MayCrash = told.MayCrash)
+            && (told.Externs.IsNone || own.Externs = told.Externs)
+            && told.Answers |> List.forall (fun answer -> List.contains answer own.Answers)
+
+        match
+            starts
+            |> Seq.filter fits
+            |> Seq.tryPick (fun start -> along start [] steps |> Option.map (fun run -> start, run))
+        with
+        | Some(start, run) ->
+            first <- start
+            taken <- run
+            true
+        | None -> false

@@ -1,0 +1,23 @@
+-------------- MODULE MCViewstampedReplicationDiskless_restarts --------------
+\* MODEL restarts of ViewstampedReplicationDiskless.mommie:146
+EXTENDS ViewstampedReplicationDiskless
+
+CONSTANTS
+  r0,
+  r1,
+  r2,
+  x
+
+MC_R == {r0, r1, r2}
+
+MC_f == 1
+
+MC_maxView == 1
+
+MC_Op == {x}
+
+MC_AtMost_request(self) == IF self \in {r0} THEN 1 ELSE 0
+
+MC_OrderR == <<r0, r1, r2>>
+
+==============================================================================

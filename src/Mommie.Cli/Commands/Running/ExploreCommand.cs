@@ -1,0 +1,131 @@
+using System.CommandLine;
+using Mommie.Api;
+using Mommie.Cli.Rendering;
+
+namespace Mommie.Cli.Commands;
+
+/// <summary><c>mommie explore PROGRAM</c>: steps through a run, by commands from a terminal or a pipe.</summary>
+internal static class ExploreCommand
+{
+    private static readonly string[] Help =
+    [
+        "list             list the enabled steps",
+        "3, r1.Timeout    take a step, by its number or name",
+        "undo             undo the last step",
+        "eval EXPRESSION  evaluate it, for example r1.term",
+        "state            show the variables",
+        "run              show the run so far",
+        "scenario [NAME]  print the run as a SCENARIO",
+        "start [NUMBER]   list the initial states, or begin again at one",
+        "quit             end the session",
+    ];
+
+    /// <summary>The command.</summary>
+    internal static Command Build(Session session)
+    {
+        var program = Arguments.Program();
+        var model = new Option<string>("--model")
+        {
+            Description = "The MODEL, if there are several",
+            HelpName = "NAME",
+        };
+        var scenario = new Option<string>("--scenario")
+        {
+            Description = "Begin after this SCENARIO's longest match",
+            HelpName = "NAME",
+        };
+        var trace = new Option<string>("--trace") { Description = "Begin at the end of this trace", HelpName = "FILE" };
+        var command = new Command("explore", "Step through a run of a MODEL") { program, model, scenario, trace };
+        command.Validators.Add(parsed =>
+        {
+            if (parsed.GetResult(scenario) is not null && parsed.GetResult(trace) is not null)
+                parsed.AddError("--scenario and --trace exclude each other.");
+        });
+        command.SetAction(parse =>
+            session.Run(
+                parse,
+                renderer =>
+                {
+                    var source = session.Files.Read(parse.GetRequiredValue(program));
+                    var run = parse.GetValue(trace) is { } file ? session.Files.Read(file) : null;
+                    var (exploration, problems) = session.Compute(() =>
+                        Exploration.Open(
+                            source,
+                            parse.GetValue(model) ?? "",
+                            parse.GetValue(scenario) ?? "",
+                            run,
+                            session.Terminal.Interrupted
+                        )
+                    );
+                    if (exploration is not null)
+                        return Converse(session, renderer, exploration);
+                    renderer.Diagnostics(problems, ExitCodes.Of(Verdict.Error));
+                    return ExitCodes.Of(Verdict.Error);
+                }
+            )
+        );
+        return command;
+    }
+
+    private static ExitCode Converse(Session session, IRenderer renderer, Exploration exploration)
+    {
+        var terminal = session.Terminal;
+        using var input = new StreamReader(terminal.Input, leaveOpen: true);
+        if (terminal.IsInteractive)
+        {
+            Show(renderer, exploration.Run());
+            renderer.Line("Type `help` for the commands.");
+            Show(renderer, session.Compute(exploration.List));
+        }
+
+        while (Ask() is { } line and not ("quit" or "exit"))
+        {
+            if (line.Length == 0 || line.StartsWith("//", StringComparison.Ordinal))
+                continue;
+            var reply = session.Compute(() => Execute(exploration, line));
+            Show(renderer, reply);
+            if (reply.Diagnostics.Count > 0 && !terminal.IsInteractive)
+                return ExitCodes.Of(Verdict.Error);
+        }
+
+        return ExitCodes.Of(Verdict.Ok);
+
+        string? Ask()
+        {
+            if (terminal.IsInteractive)
+                terminal.Output.Write("> ");
+            terminal.Output.Flush();
+            return session.Compute(() => new[] { input.ReadLine() })[0]?.Trim().TrimEnd(';');
+        }
+    }
+
+    private static ExplorationReply Execute(Exploration exploration, string line) =>
+        line.Split(' ', 2, StringSplitOptions.TrimEntries) switch
+        {
+            ["help"] => new(Help, [], []),
+            ["list"] => exploration.List(),
+            ["undo"] => exploration.Undo(),
+            ["eval", var expression] => exploration.Evaluate(expression),
+            ["state"] => exploration.State(),
+            ["run"] => exploration.Run(),
+            ["scenario"] => exploration.Scenario("explored"),
+            ["scenario", var name] => exploration.Scenario(name),
+            ["start"] => exploration.Start(""),
+            ["start", var number] => exploration.Start(number),
+            _ => exploration.Take(line),
+        };
+
+    private static void Show(IRenderer renderer, ExplorationReply reply)
+    {
+        if (reply.Steps.Count > 0)
+        {
+            foreach (var line in TraceText.Lines(reply.Steps, -1, new Style(false)))
+                renderer.Line(line);
+        }
+
+        foreach (var line in reply.Lines)
+            renderer.Line(line);
+        if (reply.Diagnostics.Count > 0)
+            renderer.Diagnostics(reply.Diagnostics, ExitCodes.Of(Verdict.Error));
+    }
+}
