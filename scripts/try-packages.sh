@@ -113,6 +113,15 @@ block mommie >Sums.mommie
 block csharp >Program.cs
 step dotnet run
 says 's1 to c1: Sum(8)'
+cd ..
+step dotnet new xunit -o Sums.Tests
+cd Sums.Tests
+step dotnet add reference ../Sums
+step dotnet add package Mommie.Build
+sed -i 's|</Project>|<ItemGroup><Mommie Include="../Sums/Sums.mommie" Tests="true" /></ItemGroup>&|' Sums.Tests.csproj
+step dotnet test
+says 'Passed:     3'
+cd ../Sums
 sed -i '/^namespace Sums/,$d' Program.cs
 step dotnet build
 says 'warning MOM5106: nobody wrote the body of Server.Take'

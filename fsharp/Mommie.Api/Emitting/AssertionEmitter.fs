@@ -1,21 +1,34 @@
 namespace Mommie.Api
 
+open System.Threading
 open Mommie.Core
 open Mommie.Core.Text
+open Mommie.Checking.Firings
 
 /// C# assertions for hand-written transition bodies.
 [<AbstractClass; Sealed>]
 type AssertionEmitter =
 
-    /// Emits for one program; a null namespace is the program's name.
-    static member Emit(source: SourceText, space: string | null) : EmitReport =
+    /// `emit` returns the files and its warnings.
+    static member private Report
+        (
+            source: SourceText,
+            space: string | null,
+            emit:
+                CSharp.Emit.Options
+                    -> Model.Tree.Program
+                    -> Result<
+                        (string * string) list * Mommie.Core.Text.Diagnostic list,
+                        Mommie.Core.Text.Diagnostic list
+                        >
+        ) : EmitReport =
         let loaded = Load.program source
 
         let emitted =
             match loaded.Program with
             | None -> Error []
             | Some program ->
-                CSharp.Emit.asserts
+                emit
                     {
                         Namespace =
                             match space with
@@ -26,13 +39,34 @@ type AssertionEmitter =
                     program
 
         match emitted with
-        | Ok files ->
+        | Ok(files, warnings) ->
             {
                 Files = files |> Convert.list (fun (name, text) -> { Name = name; Text = text })
-                Diagnostics = Convert.diagnostics loaded.Diagnostics
+                Diagnostics = Convert.diagnostics (loaded.Diagnostics @ warnings)
             }
         | Error problems ->
             {
                 Files = [||]
                 Diagnostics = Convert.diagnostics (loaded.Diagnostics @ problems)
             }
+
+    /// Emits for one program; a null namespace is the program's name.
+    static member Emit(source: SourceText, space: string | null) : EmitReport =
+        AssertionEmitter.Report(
+            source,
+            space,
+            fun options program -> CSharp.Emit.asserts options program |> Result.map (fun files -> files, [])
+        )
+
+    /// Emits xunit tests that run the bodies on sampled firings. Throws `OperationCanceledException` if cancelled.
+    static member EmitTests(source: SourceText, space: string | null, cancel: CancellationToken) : EmitReport =
+        let tests (options: CSharp.Emit.Options) (program: Model.Tree.Program) =
+            CSharp.Emit.asserts options program
+            |> Result.bind (fun _ ->
+                let bodies = Collection.collect 100 cancel program
+                cancel.ThrowIfCancellationRequested()
+
+                CSharp.Emit.tests options program bodies
+                |> Result.map (fun files -> files, Collection.warnings program bodies))
+
+        AssertionEmitter.Report(source, space, tests)

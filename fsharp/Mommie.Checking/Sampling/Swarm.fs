@@ -49,7 +49,7 @@ type Event =
 
 /// All variables are state, and `fired` is kept unless it is redundant whatever the EXTERNs are.
 /// An intake is exponential in the statements available, so large instances and odd seeds deliver them one by one.
-let private plan (program: Program) (model: Model) (seed: int64) : Plan.Plan =
+let plan (program: Program) (model: Model) (seed: int64) : Plan.Plan =
     let reduced = Plan.make (Plan.stateReductions.Remove Plan.Sinks) program model
 
     let hasIntake =
@@ -117,11 +117,35 @@ type private Bias =
         MaxTimeouts: int
     }
 
+/// Sees every successor that a walk lists, whether or not the walk takes it.
+type IWatcher =
+    /// The machine to walk on.
+    abstract Machine: Machine
+
+    /// A move is about to be tried.
+    abstract Begin: unit -> unit
+
+    /// It has a successor of `before`, or None if it fails. `Machine.Details` describes the step.
+    abstract Visit: move: StepId * before: State * after: State option -> unit
+
 /// Walks through one instance. Everything follows from the seed.
 [<Sealed>]
-type Walker private (started: Started, placements: (Value * Value) list, seed: int64, cancel: CancellationToken) =
+type Walker
+    private
+    (
+        started: Started,
+        placements: (Value * Value) list,
+        seed: int64,
+        watcher: IWatcher option,
+        cancel: CancellationToken
+    ) =
     let world = started.World
-    let machine = Machine started
+
+    let machine =
+        watcher
+        |> Option.map _.Machine
+        |> Option.defaultWith (fun () -> Machine started)
+
     let moves = machine.Moves
     let dice = Dice(seed, 0L)
     let seen = HashSet<uint64>()
@@ -270,6 +294,11 @@ type Walker private (started: Started, placements: (Value * Value) list, seed: i
         let visit (move: StepId) (next: View) (failure: Failure option) =
             work <- work + 6L
 
+            match watcher, next with
+            | Some w, (:? Plain as plain) -> w.Visit(move, run.State, Some plain.Values)
+            | Some w, _ -> w.Visit(move, run.State, None)
+            | None, _ -> ()
+
             match next, failure with
             | (:? Plain as plain), None when differs plain.Values run.State ->
                 count.Value <- count.Value + 1
@@ -284,6 +313,7 @@ type Walker private (started: Started, placements: (Value * Value) list, seed: i
             | _ -> ()
 
         world.Left <- maxEffort
+        watcher |> Option.iter _.Begin()
 
         try
             match intake index view with
@@ -367,16 +397,20 @@ type Walker private (started: Started, placements: (Value * Value) list, seed: i
 
     /// A walker for the MODEL, unless the MODEL cannot be run.
     static member Of(program: Program, model: Model, seed: int64, cancel: CancellationToken) : Walker option =
-        try
-            let plan = plan program model seed
+        Walker.Of(plan program model seed, seed, (fun _ -> None), cancel)
 
+    /// A walker for a plan, with a watcher or without.
+    static member Of
+        (plan: Plan.Plan, seed: int64, watch: Started -> IWatcher option, cancel: CancellationToken)
+        : Walker option =
+        try
             match (if plan.Problems.IsEmpty then start plan else Error []) with
             | Error _ -> None
             | Ok started ->
                 started.World.Interrupt <- cancel
 
                 match Start.placements started with
-                | Ok(_ :: _ as placements) -> Some(Walker(started, placements, seed, cancel))
+                | Ok(_ :: _ as placements) -> Some(Walker(started, placements, seed, watch started, cancel))
                 | _ -> None
         with
         | NoValue _

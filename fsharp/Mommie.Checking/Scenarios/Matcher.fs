@@ -181,7 +181,11 @@ type Matcher(options: Result.Options, started: Start.Started, steps: ScenarioSte
                 if index > 0 && steps[index - 1].IsGap then
                     rest points parts
                 else
-                    gap initMoves rest
+                    gap initMoves (fun level sofar ->
+                        if index = fst furthest.Value then
+                            furthest.Value <- index, level.Head
+
+                        rest level sofar)
 
             match Array.tryItem index steps with
             | _ when points.IsEmpty -> None

@@ -130,6 +130,9 @@ type Stepper private (started: Start.Started, starts: State[]) =
             | [], Error problem -> Error [ problem ]
             | problems, _ -> Error problems)
 
+    /// The instance whose states it has.
+    member _.Started: Start.Started = started
+
     /// What is chosen before the first step, for each initial state.
     member _.Starts: Trace.Start seq = starts |> Seq.map (TraceBuilder.start world >> fst)
 

@@ -35,7 +35,7 @@ let private bodyClass
     (span: Span)
     (binders: Binder list)
     (spec: CsStatement list)
-    (initialise: CsMember option)
+    (initialise: CsMember list)
     =
     let node = cx.NodeType n.Role
     let recorder = cx.RecorderType n.Role
@@ -57,7 +57,7 @@ let private bodyClass
         |> List.map (string >> Word)
 
     let first, begins =
-        if initialise.IsSome then
+        if not initialise.IsEmpty then
             [ Do(Invoke(Word "Initialise", [], [ Word "node" ])) ], [ Do(Invoke(Word "seen.Begin", [], [])) ]
         else
             [], []
@@ -114,7 +114,7 @@ let private bodyClass
                     ]
                 )
             ]
-            @ Option.toList initialise
+            @ initialise
             @ [
                 Plain(
                     simple "The body, written by hand in another part of this class.",
@@ -148,11 +148,34 @@ let private specification (cx: Context) (n: Node) =
         Runs = false
     }
 
+let private restart (cx: Context) (n: Node) (resets: CsStatement list) : CsMember =
+    let call (name: string) (arguments: string list) : CsStatement =
+        Do(Invoke(Word name, [], List.map Word arguments))
+
+    Method(
+        simple "As Run, after a restart: the STABLE variables keep the values that the node has recovered.",
+        $"""public void Restart({cx.Runtime "Assertions"} assertions, {cx.NodeType n.Role} node)""",
+        notNull cx [ "assertions"; "node" ]
+        @ [
+            Checked resets
+            If(
+                Invoke(Word "assertions.Next", [], []),
+                [
+                    Declare(Named(cx.RecorderType n.Role, []), "seen", Word "new(node)")
+                    call "Body" [ "seen" ]
+                    call "Check" [ "assertions"; "seen" ]
+                    call "seen.Commit" [ "node" ]
+                ],
+                [ call "Body" [ "node" ] ]
+            )
+        ]
+    )
+
 let internal initDeclaration (cx: Context) (n: Node) =
     let env = specification cx n
 
-    let values =
-        variables n
+    let values (chosen: Variable list) : CsStatement list =
+        chosen
         |> List.collect (fun v ->
             [
                 Comment(cx.Place v.Span)
@@ -163,7 +186,7 @@ let internal initDeclaration (cx: Context) (n: Node) =
         Method(
             simple "Gives every variable of a node its initial value.",
             "public static void Initialise(" + cx.NodeType n.Role + " node)",
-            notNull cx [ "node" ] @ [ Checked values ]
+            notNull cx [ "node" ] @ [ Checked(values (variables n)) ]
         )
 
     let spec =
@@ -172,7 +195,16 @@ let internal initDeclaration (cx: Context) (n: Node) =
         |> List.collect (Statements.statement env (ghosts n))
 
     let docs = doc cx [] ("The initial values and INIT of NODE " + n.Role) n.Span
-    bodyClass cx n (cx.InitType n.Role) "INIT" docs n.Span [] spec (Some initialise)
+
+    // Generated nodes are fully durable, and never restart in the program's sense.
+    let members =
+        [
+            initialise
+            if not cx.Runs && Mommie.Core.Model.Restarts.mayRestart cx.Program n.Role then
+                restart cx n (values (variables n |> List.filter (_.Stable >> not)))
+        ]
+
+    bodyClass cx n (cx.InitType n.Role) "INIT" docs n.Span [] spec members
 
 let internal transitionDeclaration (cx: Context) (n: Node) (t: Transition) =
     let env = specification cx n
@@ -192,4 +224,4 @@ let internal transitionDeclaration (cx: Context) (n: Node) (t: Transition) =
 
     let docs = doc cx t.Doc what t.Span
 
-    bodyClass cx n (cx.TransitionType(n.Role, t.Name)) t.Name docs t.Span (triggerBinders t) spec None
+    bodyClass cx n (cx.TransitionType(n.Role, t.Name)) t.Name docs t.Span (triggerBinders t) spec []

@@ -23,36 +23,41 @@ let badNamespace (text: string) =
     Diagnostic.error "MOM5102" Span.none ("expected a C# namespace such as Company.Protocol, found '" + text + "'")
     |> Diagnostic.withMend "give words of letters, digits and underscores, separated by dots; no C# keyword"
 
-/// The files by name, ready to write; line ends are `\n`. Errors: MOM5101, something in a body has no C#; MOM5102, the
-/// namespace is none.
-let asserts (options: Options) (p: Program) : Result<(string * string) list, Diagnostic list> =
-    let p = Mommie.Core.Semantics.IssuerSets.inProgram p
-    let cx = Context(p, options.SourceFile, options.Namespace, false)
-
-    if not (Names.isNamespace options.Namespace) then
-        cx.Errors.Add(badNamespace options.Namespace)
+let private assertions (cx: Context) (space: string) : (string * CsDeclaration list) list =
+    if not (Names.isNamespace space) then
+        cx.Errors.Add(badNamespace space)
 
     let constants = Declarations.constants cx
     let externs = Declarations.externs cx
     let scope = Declarations.scope cx
     let functions = Declarations.functions cx
 
-    let nodes = p.Nodes |> List.map (fun n -> Names.pascal n.Role, Nodes.node cx n)
+    let nodes =
+        cx.Program.Nodes |> List.map (fun n -> Names.pascal n.Role, Nodes.node cx n)
 
     // Last: which parts of records there are is known only now.
     let types = Records.types cx
 
-    let files =
-        ("Types", types)
-        :: ("Program", [ constants ] @ externs @ [ scope ] @ functions)
-        :: nodes
-        |> List.filter (fun (_, declarations) -> not (List.isEmpty declarations))
-        |> Names.fileNames p.Name
+    ("Types", types)
+    :: ("Program", [ constants ] @ externs @ [ scope ] @ functions)
+    :: nodes
+    |> List.filter (fun (_, declarations) -> not (List.isEmpty declarations))
+
+/// `select` gives the files to print from those of the assertions.
+let private emit
+    (options: Options)
+    (p: Program)
+    (select: Context -> (string * CsDeclaration list) list -> (string * CsDeclaration list) list)
+    : Result<(string * string) list, Diagnostic list> =
+    let cx =
+        Context(Mommie.Core.Semantics.IssuerSets.inProgram p, options.SourceFile, options.Namespace, false)
+
+    let parts = assertions cx options.Namespace
 
     if cx.Errors.Count > 0 then
         Error(Diagnostic.sort (List.ofSeq cx.Errors))
     else
-        files
+        select cx parts
         |> List.map (fun (name, declarations) ->
             name,
             Printer.printFile
@@ -65,3 +70,19 @@ let asserts (options: Options) (p: Program) : Result<(string * string) list, Dia
                     Declarations = declarations
                 })
         |> Ok
+
+/// The files by name, ready to write; line ends are `\n`. Errors: MOM5101, something in a body has no C#; MOM5102, the
+/// namespace is none.
+let asserts (options: Options) (p: Program) : Result<(string * string) list, Diagnostic list> =
+    emit options p (fun _ -> Names.fileNames p.Name)
+
+/// The file of xunit tests that repeat the firings. Its name differs from those of `asserts`, and its errors are the same.
+let tests
+    (options: Options)
+    (p: Program)
+    (bodies: Mommie.Core.Semantics.SampledFirings.Body list)
+    : Result<(string * string) list, Diagnostic list> =
+    emit options p (fun cx parts ->
+        parts @ [ "Tests", [ Testing.Facts.declaration cx bodies ] ]
+        |> Names.fileNames p.Name
+        |> List.skip parts.Length)

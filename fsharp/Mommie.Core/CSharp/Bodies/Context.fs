@@ -262,6 +262,9 @@ type Context(program: Program, sourceFile: string, space: string, runs: bool) =
     /// `PbftJudge`; asked for last, so that no other name depends on it.
     member _.JudgeType = types.Get("judge", pascal program.Name + "Judge")
 
+    /// A type of the generated tests. They are emitted last, so that no other name depends on them.
+    member _.TestType(wanted: string) : string = types.Get(key "test" wanted, wanted)
+
     /// A local of the program.
     member _.Local(name: string) = locals.Local name
 

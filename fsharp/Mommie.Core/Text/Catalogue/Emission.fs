@@ -80,6 +80,14 @@ let entries: CatalogueEntry list =
             "<MommieNondeterminism>error</MommieNondeterminism>"
             "replication.md, The state machine"
         entry
+            "MOM5108"
+            "generated tests miss a branch"
+            "`emit-asserts --tests` samples runs of the MODELs, the SCENARIOs and instances of other sizes. None of \
+             them took this branch or fired this transition, so no test covers it. It may be dead code. If it is only \
+             rare, write a SCENARIO that takes it."
+            "SCENARIO stale IN three { ...; r2.Extend WHERE a.prev == 1; }"
+            "assertions.md, Generated tests"
+        entry
             "MOM5201"
             "tla2tools.jar not found"
             "The tool tries --tla2tools, MOMMIE_TLA2TOOLS and ~/.mommie/tla2tools.jar. Get TLC 2.19 (release 1.7.4) \

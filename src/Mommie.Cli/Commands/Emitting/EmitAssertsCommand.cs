@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Mommie.Api;
+using Mommie.Cli.Rendering;
 using Mommie.Tooling.Input;
 
 namespace Mommie.Cli.Commands;
@@ -12,25 +13,60 @@ internal static class EmitAssertsCommand
     {
         var program = Arguments.Program();
         var output = Arguments.Output();
+        output.Required = false;
+        output.Description += " (required without --tests)";
+        var tests = new Option<string>("--tests")
+        {
+            Description = "Also write xunit tests that run the bodies on firings from the MODELs, to this directory",
+            HelpName = "DIR",
+        };
         var space = Arguments.Namespace();
         var command = new Command("emit-asserts", "Generate C# assertions for hand-written transition bodies")
         {
             program,
             output,
+            tests,
             space,
         };
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(output) is null && result.GetResult(tests) is null)
+                result.AddError("Option '--output' is required.");
+        });
         command.SetAction(parse =>
             session.Run(
                 parse,
                 renderer =>
-                {
-                    var source = session.Files.Read(parse.GetRequiredValue(program));
-                    Files.ExpectWritableDirectory(parse.GetRequiredValue(output));
-                    var emitted = session.Compute(() => AssertionEmitter.Emit(source, parse.GetValue(space)));
-                    return Emission.Write(session, renderer, emitted, parse.GetRequiredValue(output));
-                }
+                    Emit(
+                        session,
+                        renderer,
+                        session.Files.Read(parse.GetRequiredValue(program)),
+                        parse.GetValue(space),
+                        (parse.GetValue(output), parse.GetValue(tests))
+                    )
             )
         );
         return command;
+    }
+
+    private static ExitCode Emit(
+        Session session,
+        IRenderer renderer,
+        SourceText source,
+        string? space,
+        (string? Assertions, string? Tests) directories
+    )
+    {
+        foreach (var directory in new[] { directories.Assertions, directories.Tests }.OfType<string>())
+            Files.ExpectWritableDirectory(directory);
+        var assertions = session.Compute(() => AssertionEmitter.Emit(source, space));
+        if (directories.Tests is null)
+            return Emission.Write(session, renderer, assertions, directories.Assertions!);
+
+        // Its diagnostics include those of the assertions.
+        var tests = session.Compute(() => AssertionEmitter.EmitTests(source, space, session.Terminal.Interrupted));
+        if (directories.Assertions is not null && ExitCodes.Of(tests.Diagnostics) == ExitCode.Ok)
+            Emission.WriteFiles(session, renderer, assertions, directories.Assertions);
+        return Emission.Write(session, renderer, tests, directories.Tests);
     }
 }

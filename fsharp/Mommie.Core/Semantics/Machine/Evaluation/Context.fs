@@ -84,6 +84,9 @@ type Context(world: World, liar: Universe.Liar) =
 
     member val Answers = List<struct (string * Value[] * Value)>() with get
 
+    /// Is given every call of an EXTERN, in expressions too: its name, its arguments and the result.
+    member val OnCall: (string -> Value[] -> Value -> unit) voption = ValueNone with get, set
+
     /// The results of EXTERNs that this run of a body has chosen, by call.
     member val Chosen = List<struct (Value * Value)>() with get
 

@@ -246,9 +246,21 @@ type Compiler(world: World) =
                 ofBool (ctx.State.Known(inquiry, ctx.Me, names |> Array.map (fun name -> name ctx), evaluate))
         | _ -> fun ctx -> ofBool (run ctx (fun () -> true))
 
-    /// The answer of an EXTERN; `history` is None for PURE ones. What a trace tells of the application is believed. Where equal calls of one body
-    /// had different answers, each is tried.
+    /// The answer of an EXTERN; `history` is None for PURE ones.
     member this.Answer(e: Extern, span: Span) : Context -> Value option -> Value[] -> Value =
+        let answer = this.Believed(e, span)
+
+        fun ctx history args ->
+            let result = answer ctx history args
+
+            match ctx.OnCall with
+            | ValueSome report -> report e.Name args result
+            | ValueNone -> ()
+
+            result
+
+    /// What a trace tells of the application is believed. Where equal calls of one body had different answers, each is tried.
+    member private this.Believed(e: Extern, span: Span) : Context -> Value option -> Value[] -> Value =
         let answer = this.Meant(e, span)
 
         let isSo args struct (name, given, _) =

@@ -1,0 +1,166 @@
+/// Collects the firings from which `emit-asserts --tests` makes tests. Unless cancelled, they depend on the program alone.
+module Mommie.Checking.Firings.Collection
+
+open System
+open System.Threading
+open Mommie.Core.Text
+open Mommie.Core.Model
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+open Mommie.Checking
+open Mommie.Checking.Scenarios
+open Mommie.Checking.Firings.Features
+
+/// The work of the first round for each transition, over all instances, in the units of `Swarm`.
+let private effortPerTransition: int64 = 60_000L
+
+/// The factors for further rounds, which run only if a body is not covered.
+let private laterRounds: int64 list = [ 5L ]
+
+let private maxLength: int = 240
+
+/// A scenario that takes more states to match is left out.
+let private maxScenarioStates: int64 = 200_000L
+
+/// The instances to walk, with their titles: the MODELs as written, from each SCENARIO, with more calls, and other sizes.
+let private instances (cancel: CancellationToken) (program: Program) : (string * Model) list =
+    let synthesiser = Instances.Synthesiser program
+
+    let options =
+        { Result.defaults with
+            Cancel = cancel
+            MaxStates = Some maxScenarioStates
+        }
+
+    [
+        for m in program.Models do
+            $"MODEL {m.Name}", { m with Opening = None }
+
+            for s in program.Scenarios |> List.filter (fun s -> s.RunsIn = m.Name) do
+                match Resolving.resolve options program (Resolving.searched m s) with
+                | resolved, Some { Problem = None } -> $"MODEL {m.Name} after SCENARIO {s.Title}", resolved
+                | _ -> ()
+
+        for m in synthesiser.Widened do
+            "a MODEL with more calls", m
+
+        for m in List.choose synthesiser.Instance [ 0 .. Instances.shapes - 1 ] do
+            let sizes =
+                m.Principals |> List.map (fun (role, members) -> $"{members.Length} {role}")
+
+            $"""an instance with {String.concat ", " sizes}""", m
+    ]
+
+/// Firings that read the pool are taken from a second plan, which delivers statements one by one. It has no Byzantine
+/// node, whose lies would be too many to deliver.
+let private plans (program: Program) (model: Model) (seed: int64) : Plan.Plan list =
+    let usual = Swarm.plan program model seed
+    let nobody = Literals.typed (Types.TSet Types.TPrincipal) (SetLiteral [])
+
+    [
+        usual
+        if
+            usual.Nodes
+            |> List.exists (fun n -> List.exists (Some >> Recorder.readsPool n) n.Node.Transitions)
+        then
+            Plan.make (usual.Reductions.Remove Plan.Deliver) program { model with Faulty = Some nobody }
+    ]
+
+let private bodiesOf (node: Node) : ((string * string option) * Statement list) list =
+    [
+        for init in Option.toList node.Init do
+            (node.Role, None), init
+        for t in node.Transitions do
+            (node.Role, Some t.Name), t.Body
+    ]
+
+let private describe (selections: Map<string * string option, Selection>) (node: Node) : SampledFirings.Body list =
+    let written =
+        [
+            for (_, transition) as key, _ in bodiesOf node ->
+                let selection = selections[key]
+
+                {
+                    SampledFirings.Role = node.Role
+                    SampledFirings.Transition = transition
+                    SampledFirings.Firings = selection.Firings
+                    SampledFirings.Untaken = [ for b in selection.Untaken -> b.Span, b.Description ]
+                }
+        ]
+
+    // Without an INIT, the hand-written one must leave the initial values alone. `Run` sets them, whatever the firing's variables are.
+    match written |> List.collect _.Firings with
+    | first :: _ when node.Init.IsNone ->
+        { written.Head with
+            Transition = None
+            Firings =
+                [
+                    { first with
+                        Bindings = Map.empty
+                        Held = []
+                        Results = []
+                    }
+                ]
+            Untaken = []
+        }
+        :: written
+    | _ -> written
+
+/// The firings of every body. `percent` scales the effort.
+let collect (percent: int) (cancel: CancellationToken) (program: Program) : SampledFirings.Body list =
+    let selections =
+        program.Nodes
+        |> List.collect bodiesOf
+        |> List.map (fun (key, body) -> key, Selection body)
+        |> Map
+
+    let walkers =
+        [
+            for index, (title, model) in List.indexed (instances cancel program) do
+                let watch (started: Start.Started) : Swarm.IWatcher option =
+                    Some(Recorder.Watcher(started, title, fun key -> selections[key]))
+
+                for plan in plans program model (int64 index) do
+                    yield! Option.toList (Swarm.Walker.Of(plan, int64 index, watch, cancel))
+        ]
+
+    let effort =
+        effortPerTransition
+        * int64 (Math.Clamp(selections.Count, 4, 24))
+        * int64 percent
+        / 100L
+        / int64 (max 1 walkers.Length)
+
+    for factor in 1L :: laterRounds do
+        if
+            factor = 1L
+            || not (Seq.forall (fun (s: Selection) -> s.IsCovered) selections.Values)
+        then
+            for walker in walkers do
+                walker.Explore(effort * factor, maxLength, ignore)
+
+    for model in program.Models do
+        Directed.search cancel (fun key -> selections[key]) program model
+
+    List.collect (describe selections) program.Nodes
+
+/// MOM5108 for each body that never fired, and for each branch that the others never took.
+let warnings (program: Program) (bodies: SampledFirings.Body list) : Diagnostic list =
+    [
+        for body in bodies do
+            let node = program.Nodes |> List.find (fun n -> n.Role = body.Role)
+            let name = $"""{body.Role}.{defaultArg body.Transition "INIT"}"""
+
+            if body.Firings.IsEmpty then
+                let transition =
+                    node.Transitions |> List.tryFind (fun t -> Some t.Name = body.Transition)
+
+                Option.fold (fun _ (t: Transition) -> t.Span) node.Span transition, $"no sampled run fires {name}"
+            else
+                for span, branch in body.Untaken do
+                    span, $"no sampled run takes {branch} in {name}"
+    ]
+    |> List.map (fun (span, what) ->
+        Diagnostic.warning "MOM5108" span $"{what}, so no test covers it"
+        |> Diagnostic.withMend
+            "If it can happen, write a SCENARIO that gets there; `mommie explore` helps to find one.")

@@ -1,0 +1,122 @@
+/// Values of the semantics as C# expressions.
+module internal Mommie.Core.CSharp.Testing.Literals
+
+open System.Collections.Generic
+open Mommie.Core.Model.Types
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+open Mommie.Core.Semantics.Value
+open Mommie.Core.CSharp
+open Mommie.Core.CSharp.Tree
+open Mommie.Core.CSharp.Context
+
+/// The name of a helper of the test class that belongs to a type, such as `NewOp`.
+let helperName (prefix: string) (typeName: string) : string = prefix + typeName.TrimStart '@'
+
+/// The value of an opaque type that has this name.
+let named (cx: Context) (opaque: string) (name: CsExpr) : CsExpr =
+    Invoke(Word(helperName "New" (cx.TypeName opaque)), [], [ name ])
+
+let private collection (cx: Context) (t: Type) (name: string) (arguments: Type list) (items: CsExpr list) : CsExpr =
+    if items.IsEmpty then
+        Member(TypeWord(cx.Type t), "Empty")
+    else
+        Invoke(Member(Word(cx.Runtime name), "Of"), List.map cx.Type arguments, items)
+
+let private enumMember (cx: Context) (enum: string) (name: string) : CsExpr =
+    Member(cx.Qualified(cx.TypeName enum), cx.Members(enum).Get(name, name))
+
+let private principalNamed (cx: Context) (name: string) : CsExpr =
+    New(cx.Type TPrincipal, [ Word(Names.quote name) ])
+
+/// Some value of the type. Its opaque parts have the given name.
+let rec arbitrary (cx: Context) (name: CsExpr) (t: Type) : CsExpr =
+    let ofFields (fields: Binder list) : CsExpr =
+        New(cx.Type t, fields |> List.map (_.Type >> arbitrary cx name))
+
+    match t with
+    | TBool -> Word "false"
+    | TBottom
+    | TInt -> Word "0L"
+    | TString -> name
+    | TPrincipal
+    | TRole _ -> principalNamed cx "nobody"
+    | TRecord record -> ofFields (cx.Record record).Fields
+    | TPart(record, kept) -> ofFields (cx.Record(record).Fields |> List.filter (fun f -> List.contains f.Name kept))
+    | TEnum enum -> enumMember cx enum (cx.Program.Enums |> List.find (fun e -> e.Name = enum)).Members.Head
+    | TOpaque opaque -> named cx opaque name
+    | TOption _ -> Member(TypeWord(cx.Type t), "Nil")
+    | TSet _
+    | TSeq _
+    | TMap _ -> Member(TypeWord(cx.Type t), "Empty")
+    | TTuple parts -> TupleValue(List.map (arbitrary cx name) parts)
+
+/// Writes the values of one file.
+[<Sealed>]
+type Writer(cx: Context) =
+    // The text of a free EXTERN result contains its whole history, so results are numbered instead.
+    let results = Dictionary<Value, string>()
+
+    let nameOf (value: Value) : string =
+        if value.Kind <> Kind.Term then
+            value.Text
+        else
+            results.TryAdd(value, $"{value.Text}#{results.Count + 1}") |> ignore
+            results[value]
+
+    /// The value as an expression of the type.
+    member this.Value (t: Type) (value: Value) : CsExpr =
+        let items: Value list = List.ofArray value.Items
+
+        let ofFields (fields: (Binder * Value) list) : CsExpr =
+            New(cx.Type t, [ for field, item in fields -> this.Value field.Type item ])
+
+        match t with
+        | TBool -> Word(if isTrue value then "true" else "false")
+        | TBottom
+        | TInt -> Word(string value.Number + "L")
+        | TString -> Word(Names.quote value.Text)
+        | TPrincipal
+        | TRole _ -> principalNamed cx value.Text
+        | TEnum enum -> enumMember cx enum value.Text
+        | TOpaque opaque -> named cx opaque (Word(Names.quote (nameOf value)))
+        | TRecord record -> ofFields (List.zip (cx.Record record).Fields items)
+        | TPart(record, kept) ->
+            let isPresent (index: int, _: Binder) : bool =
+                value.Kind = Kind.Record || (value.Number >>> index) &&& 1L = 1L
+
+            let present = cx.Record(record).Fields |> List.indexed |> List.filter isPresent
+
+            List.zip (List.map snd present) items
+            |> List.filter (fun (field, _) -> List.contains field.Name kept)
+            |> ofFields
+        | TOption _ when items.IsEmpty -> Member(TypeWord(cx.Type t), "Nil")
+        | TOption item ->
+            Invoke(Member(Word(cx.Runtime "Option"), "Some"), [ cx.Type item ], [ this.Value item items.Head ])
+        | TSet item -> collection cx t "ValueSet" [ item ] (List.map (this.Value item) items)
+        | TSeq item -> collection cx t "ValueSeq" [ item ] (List.map (this.Value item) items)
+        | TMap(key, item) ->
+            [
+                for k, v in pairs value -> TupleValue [ this.Value key k; this.Value item v ]
+            ]
+            |> collection cx t "ValueMap" [ key; item ]
+        | TTuple parts -> TupleValue(List.map2 this.Value parts items)
+
+    /// A statement that `me` holds, as a target-typed `new`.
+    member this.Held (me: Value) (held: Value) : CsExpr =
+        let principals = this.Value(TSet TPrincipal)
+        let auditors: CsExpr = Word(cx.Runtime "Auditors")
+
+        Invoke(
+            Word "new",
+            [],
+            [
+                this.Value TPrincipal (Pool.issuer held)
+                principals (if Pool.isMine held then set [ me ] else emptySet)
+                match Pool.auditors held with
+                | all when contains all anyone -> Member(auditors, "Anyone")
+                | none when none.Items.Length = 0 -> Member(auditors, "NoOne")
+                | some -> principals some
+                this.Value (TRecord (Pool.record held).Text) (Pool.record held)
+            ]
+        )

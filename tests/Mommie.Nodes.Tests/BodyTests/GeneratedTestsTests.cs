@@ -1,0 +1,189 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Mommie.Api;
+using Mommie.Testing.Random;
+using Xunit;
+
+namespace Mommie.Nodes.Tests.BodyTests;
+
+/// <summary>What <c>emit-asserts --tests</c> generates.</summary>
+public sealed class GeneratedTestsTests
+{
+    private const string Ledger = """
+        PROGRAM Ledger
+        ROLE Client C;
+        ROLE Server S;
+        FAULTS { S RESTART; }
+        TYPE Op;
+        TYPE Receipt;
+        EXTERN Receipt apply(Op op);
+        RECORD Ask { Op op; Int stamp; }
+        RECORD Done { Receipt receipt; }
+
+        NODE Client IN C {
+          VAR Int stamp <- 0;
+          INPUT submit(Op op);
+          TRANSITION Submit ON submit(op) @@{ stamp <- stamp + 1; PUBLISH [ME, S, NOONE] Ask(op, stamp); @@}
+        }
+
+        NODE Server IN S {
+          STABLE VAR Int served <- 0;
+          VAR Bool recovered <- FALSE;
+          INIT @@{ IF (served > 0) { recovered <- TRUE; } @@}
+
+          TRANSITION Serve WHEN [c C == 1, ME, NOONE] Ask ask
+          @@{
+            Receipt receipt <- apply(ask.op);
+            IF (served < 0) { served <- 0; }
+            served <- served + 1;
+            PUBLISH [ME, c, NOONE] Done(receipt);
+          @@}
+        }
+        """;
+
+    private const string Server = """
+        using Mommie.Runtime;
+        namespace Ledger;
+
+        public sealed record Put(string Key) : Op;
+
+        public partial class ServerInit
+        {
+            partial void Body(IServer node) => node.Recovered = node.Served > 0;
+        }
+
+        public partial class ServerServe(int step)
+        {
+            partial void Body(IServer node, Principal c, Ask ask)
+            {
+                node.Served += step;
+                node.Publish(c, Auditors.NoOne, new Done(node.Externs.Apply(new Put(((Put)ask.Op).Key))));
+            }
+        }
+        """;
+
+    private const string Hooks = """
+        namespace Ledger;
+
+        public partial class LedgerTests
+        {
+            static partial void MapOp(string name, ref Op value) => value = new Put(name);
+
+            static partial void CreateServerServe(ref ServerServe? body) => body = new(1);
+        }
+        """;
+
+    private static readonly Lazy<Suite> Hooked = new(() => Suite.Of(Ledger, Hooks));
+
+    [Fact]
+    public void Hooks_supply_values_and_bodies_and_an_unwritten_node_is_skipped()
+    {
+        const string Unwritten = "no body of this NODE is written";
+        Outcome[] expected =
+        [
+            new("Client_INIT", Unwritten, null),
+            new("Client_Submit", Unwritten, null),
+            new("Server_INIT", null, null),
+            new("Server_Serve", null, null),
+        ];
+        Assert.Equal(expected, Hooked.Value.Run(Suite.Parse(Server)));
+    }
+
+    [Fact]
+    public void A_missing_hook_is_named()
+    {
+        var suite = new Suite(AssertionEmitter.Emit(new("test.mommie", Ledger), null), Hooked.Value.Tests);
+        Assert.Contains("implement CreateServerServe", suite.Run(Suite.Parse(Server))[^1].Failure);
+    }
+
+    [Fact]
+    public void An_INIT_is_also_tested_after_a_restart_and_a_failure_shows_the_state()
+    {
+        var forgetful = Suite.Parse(Server.Replace("node.Served > 0", "false"));
+        var failed = Assert.Single(Hooked.Value.Run(forgetful), outcome => outcome.Failure is not null);
+        Assert.Equal("Server_INIT", failed.Name);
+        Assert.Matches(@"(?s)variable recovered .*expected  TRUE.*from a run of .*served = [1-9]", failed.Failure);
+    }
+
+    [Fact]
+    public void A_branch_that_no_run_takes_is_named()
+    {
+        var warning = Assert.Single(Hooked.Value.Tests.Diagnostics, d => d.Code == "MOM5108");
+        Assert.Equal("no sampled run takes the branch for TRUE in Server.Serve, so no test covers it", warning.Message);
+        Assert.Contains("// Not tested: the branch for TRUE (test.mommie:25).", Hooked.Value.Tests.Files[0].Text);
+    }
+
+    [Fact]
+    public void The_output_depends_on_the_program_alone() =>
+        Assert.Equal(Hooked.Value.Tests.Files, Suite.Of(Ledger).Tests.Files);
+
+    [Theory]
+    [InlineData("Raft/Raft")]
+    [InlineData("Pbft/Pbft")]
+    [InlineData("ViewstampedReplication/ViewstampedReplication")]
+    [InlineData("Services/RaftService")]
+    [InlineData("Services/PbftService")]
+    public void The_body_specs_of_a_protocol_pass_its_tests(string program)
+    {
+        TestTier.SkipUnlessLong("walks through large programs");
+        Assert.Empty(Failures(Suite.Of(File.ReadAllText(Repository.PathOf("specs", $"{program}.mommie")))));
+    }
+
+    [Fact]
+    public void The_body_specs_of_random_programs_pass_their_tests()
+    {
+        var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(3, 400));
+        var suites = Enumerable
+            .Range(first, count)
+            .Select(seed => (Seed: seed, Suite: Suite.Of(Programs.generate(seed))))
+            .Where(s => s.Suite.Tests.Files.Count > 0);
+        var findings = suites
+            .Select(s => string.Concat(Failures(s.Suite).Take(1).Select(f => $"seed {s.Seed}: {f}\n")))
+            .ToList();
+        Assert.True(findings.All(string.IsNullOrEmpty), string.Concat(findings));
+        Assert.InRange(findings.Count, count / 2, count);
+    }
+
+    // Each body runs its own body spec, which repeats the checker's firing unless the test lacks something that it reads.
+    private static IEnumerable<string> Failures(Suite suite)
+    {
+        var bodies =
+            from tree in suite.Assertions
+            from spec in tree.GetRoot().DescendantNodes().OfType<MethodDeclarationSyntax>()
+            where spec.Identifier.Text == "Spec"
+            select Delegating((ClassDeclarationSyntax)spec.Parent!, spec);
+        try
+        {
+            // A body spec checks citations, and makes none.
+            return
+            [
+                .. suite
+                    .Run(bodies)
+                    .Select(o => o.Failure)
+                    .OfType<string>()
+                    .Where(f => !f.Contains("evidence cited with")),
+            ];
+        }
+        catch (InvalidOperationException error)
+        {
+            return [error.Message];
+        }
+    }
+
+    private static SyntaxTree Delegating(ClassDeclarationSyntax type, MethodDeclarationSyntax spec)
+    {
+        var body = type.Members.OfType<MethodDeclarationSyntax>().Single(m => m.Identifier.Text == "Body");
+        var parameters = spec.ParameterList.Parameters;
+        var rest = string.Concat(parameters.Skip(1).Select(p => $", {p.Identifier.Text}"));
+        return Suite.Parse(
+            $$"""
+            using Mommie.Runtime;
+            namespace {{((FileScopedNamespaceDeclarationSyntax)type.Parent!).Name}};
+            public partial class {{type.Identifier.Text}}
+            {
+                partial void Body{{body.ParameterList}} => Spec(({{parameters[0].Type}})node{{rest}});
+            }
+            """
+        );
+    }
+}
