@@ -12,10 +12,10 @@ open Mommie.Checking.Scenarios
 open Mommie.Checking.Firings.Features
 
 /// The work of the first round for each transition, over all instances, in the units of `Swarm`.
-let private effortPerTransition: int64 = 60_000L
+let private effortPerTransition: int64 = 300_000L
 
 /// The factors for further rounds, which run only if a body is not covered.
-let private laterRounds: int64 list = [ 5L ]
+let private laterRounds: int64 list = [ 2L ]
 
 let private maxLength: int = 240
 
@@ -126,7 +126,7 @@ let collect (percent: int) (cancel: CancellationToken) (program: Program) : Samp
 
     let effort =
         effortPerTransition
-        * int64 (Math.Clamp(selections.Count, 4, 24))
+        * int64 (Math.Clamp(selections.Count, 2, 10))
         * int64 percent
         / 100L
         / int64 (max 1 walkers.Length)

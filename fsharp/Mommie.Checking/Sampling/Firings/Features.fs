@@ -18,6 +18,8 @@ type Feature =
     | Margin of expression: int * difference: int64
     /// whether a variable, by its index, changes
     | Change of variable: int * changes: bool
+    /// the `shape` of each map that the trigger binds
+    | Maps of (int * bool) list list
     /// the set of branches taken, hashed
     | Path of uint64
 
@@ -32,6 +34,17 @@ let abstraction (value: Value) : int64 =
     | Kind.Seq
     | Kind.Some -> int64 (min 3 value.Items.Length)
     | _ -> 0L
+
+/// The first values of a map, each by its rank among them and by whether it is NIL or negative. Code that picks from a quorum's
+/// values depends on their order.
+let shape (map: Value) : (int * bool) list =
+    let values = pairs map |> Seq.map snd |> Seq.truncate 3 |> List.ofSeq
+    let ranked = (set values).Items
+
+    [
+        for value in values ->
+            Array.IndexOf(ranked, value), value.Kind = Kind.Nil || value.Kind = Kind.Int && value.Number < 0L
+    ]
 
 /// The expressions that a body evaluates, subexpressions included.
 let expressions (body: Statement list) : Expr[] =

@@ -161,6 +161,16 @@ type Watcher(started: Start.Started, title: string, selectionOf: string * string
                         v.Name, before[node.Base + k]
             ]
 
+        features.Add(
+            Feature.Maps
+                [
+                    for _, value in details.Bindings do
+                        if value.Kind = Kind.Map then
+                            shape value
+                ]
+        )
+        |> ignore
+
         let identity =
             tuple
                 [|
