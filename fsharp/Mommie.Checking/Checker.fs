@@ -612,6 +612,12 @@ let private explored (options: Options) (written: Program) (plan: Plan) (started
 let check (options: Options) (program: Program) (model: Model) : ModelResult =
     let model, _ = Scenarios.Resolving.resolve options program model
     let plan = Plan.make options.Reductions program model
+
+    let options =
+        { options with
+            Reductions = Set.intersect options.Reductions plan.Reductions
+        }
+
     let resolution = Mommie.Core.Model.Openings.resolution model
 
     if not plan.Problems.IsEmpty then

@@ -10,15 +10,55 @@ open Mommie.Checking.Sample
 /// Something to prove of every reachable state.
 [<RequireQualifiedAccess>]
 type Claim =
-    /// the INVARIANT is defined and true
+    /// the INVARIANT, lemma or loop invariant is defined and true
     | Invariant of name: string
-    /// no step has an evaluation error or a failed ASSERT; overflow is assumed not to occur
+    /// no step has an evaluation error or a failed ASSERT; overflow is assumed not to occur, and RETIRE is not checked
     | NoErrors
+
+/// The name of the lemma that the prover adds to a proof with ghosts.
+[<Literal>]
+let GhostTypes = "(ghost types)"
+
+/// The same, as an invariant of the loops that write ghosts.
+[<Literal>]
+let LoopGhostTypes = "(ghost types in loops)"
+
+/// The name of `Claim.NoErrors` among obligations.
+[<Literal>]
+let NoErrorsName = "(no errors)"
+
+/// What helps to check written lemmas.
+type Aids =
+    {
+        /// `Result.Uses` of an earlier run; only hints
+        Uses: string
+        /// `Result.Cache` of an earlier run. Obligations that it covers are not checked again.
+        Cache: string
+        /// whatever else the cache depends on, such as the version of the tool
+        Salt: string
+        /// checks the claims' obligations at these steps, and nothing that they rest on
+        Only: (string -> bool) option
+        Seed: uint32
+        /// how many of the open obligations get a counterexample
+        Counterexamples: int
+    }
+
+/// No aids.
+let unaided: Aids =
+    {
+        Uses = ""
+        Cache = ""
+        Salt = ""
+        Only = None
+        Seed = 0u
+        Counterexamples = 6
+    }
 
 /// Where lemmas may come from. Written INVARIANTs can always serve as lemmas, once they are proved.
 [<RequireQualifiedAccess>]
 type Lemmas =
-    | WrittenOnly
+    /// the proof file and the INVARIANTs, checked one obligation at a time
+    | Written of Aids
     /// only the lemmas of an earlier proof, as `Result.StoredLemmas` gave them; they are checked, not trusted
     | Stored of text: string
     /// Inference, guided by reachable states. The function is called at most once, and may return none.
@@ -65,13 +105,18 @@ type Lemma =
 /// An ASSUME, a FAULTS clause or a standing assumption that a proof uses.
 type Premise = { Text: string; Span: Span option }
 
-/// One `check-sat-assuming` of a script.
-type Question = { Guard: string; IsSatisfiable: bool }
+/// One query of a script, with declarations and assertions of its own.
+type Question =
+    {
+        Title: string
+        Text: string
+        IsSatisfiable: bool
+    }
 
 /// The final check of one proof, in quantifier-free SMT-LIB 2.
 type Script =
     {
-        /// declarations and assertions, for `ISolver.Open`
+        /// the sorts, for `ISolver.Open`
         Body: string
         Questions: Question list
     }
@@ -82,6 +127,8 @@ type Proof =
         /// the claim first, unless it is `NoErrors`
         Lemmas: Lemma list
         Needs: Premise list
+        /// the lemmas whose proofs have their own scripts, which this one completes
+        Parts: Claim list
         /// already answered by the prover's solver
         Script: Script
         /// transitions, as `Role.Name`, that the lemmas show can never fire
@@ -129,11 +176,35 @@ type Approximation = { Construct: string; Span: Span }
 [<RequireQualifiedAccess>]
 type Obstacle =
     | NotInductive
+    /// its own obligations hold, given these lemmas, which have open ones
+    | Waiting of lemmas: string list
     | OutOfTime
     | Interrupted
     /// the ASSUMEs and FAULTS admit no instance, so any proof would be vacuous
     | Contradictory
     | SolverFailed of reason: string
+
+/// What became of one lemma at one step.
+[<RequireQualifiedAccess>]
+type Status =
+    | Holds of uses: string list
+    /// an earlier run has proved the same formulas
+    | Unchanged of uses: string list
+    /// no instance of the lemmas excludes the solver's model
+    | ModelRemains
+    /// only instances beyond the limit exclude it; with the lemmas that have the most instances
+    | DepthReached of busiest: string list
+    | BudgetSpent of busiest: string list
+    | NotChecked of Obstacle
+
+/// One lemma at one step.
+type ObligationResult =
+    {
+        Lemma: string
+        /// `Role.Name`, `initially`, or empty for a corollary
+        Step: string
+        Status: Status
+    }
 
 /// A claim that was not proved.
 type Failure =
@@ -142,6 +213,8 @@ type Failure =
         Counterexample: Counterexample option
         /// those in the claim and in the counterexample's transition
         Approximations: Approximation list
+        /// of a written lemma: all its open obligations, the first few with counterexamples
+        Open: (ObligationResult * Counterexample option) list
     }
 
 /// The answer for one claim. The prover never refutes: only a run does.
@@ -173,10 +246,18 @@ type Hazard =
 /// The answer to a request.
 type Result =
     {
-        /// in the order of the request, with the time spent on each
+        /// in the order of the request, with the time spent on each; then those of the written lemmas that they use
         Verdicts: (Claim * Verdict * TimeSpan) list
         /// the derived lemmas of all proofs, for `Lemmas.Stored`
         StoredLemmas: string
+        /// of written lemmas
+        Obligations: ObligationResult list
+        /// the lemmas that each obligation has used, for `Aids.Uses`
+        Uses: string
+        /// for `Aids.Cache`
+        Cache: string
+        /// the scripts of the obligations in `Cache` that are part of no proof yet
+        Pending: Script list
         /// of the whole program, whatever the claims
         Hazards: Hazard list
     }

@@ -33,7 +33,7 @@ let private supplyOf
     (lemmas: Lemmas)
     : Supply.Supply =
     match lemmas with
-    | Lemmas.WrittenOnly -> Supply.Supply(steps, written, [], ClauseSearch.Samples(lazy [||]))
+    | Lemmas.Written _ -> Supply.Supply(steps, written, [], ClauseSearch.Samples(lazy [||]))
     | Lemmas.Stored text ->
         let stored =
             [
@@ -142,6 +142,54 @@ let private hazards (problem: Problem) (cancel: CancellationToken) : Hazard list
     with :? OperationCanceledException ->
         []
 
+let private checkWritten
+    (sessions: Session list)
+    (request: Request)
+    (aids: Aids)
+    (consistency: Certificates.Section)
+    : Result =
+    let problem = sessions.Head.Problem
+    let names = List.map Written.Conclusions.titleOf request.Claims
+    let catalogue = Written.Goals.Catalogue(problem.System, names)
+    let checker = Written.Checking.Checker(sessions, catalogue, aids, request)
+
+    let within (limit: TimeSpan) (work: unit -> 'a) : 'a =
+        use source = limited request.Cancel limit
+        problem.Stop <- source.Token
+
+        try
+            work ()
+        finally
+            problem.Stop <- request.Cancel
+
+    let explaining (find: unit -> Counterexample option) : Counterexample option =
+        try
+            within (explanationLimit request) find
+        with :? OperationCanceledException ->
+            None
+
+    problem.Seed <- aids.Seed
+    within request.TimeLimit (fun () -> checker.Run names)
+
+    let reporter =
+        Written.Conclusions.Reporter(sessions, catalogue, checker, consistency, aids.Counterexamples, explaining)
+
+    let verdicts = reporter.Verdicts(request.Claims, aids.Only.IsSome)
+
+    {
+        Verdicts = verdicts
+        StoredLemmas = StoredLemmas.print []
+        Obligations = reporter.Obligations
+        Uses = checker.Uses
+        Cache = reporter.Cache
+        Pending = reporter.Pending verdicts
+        Hazards =
+            if aids.Only.IsSome then
+                []
+            else
+                hazards problem request.Cancel
+    }
+
 let private decide (sessions: Session list) (request: Request) (consistency: Certificates.Section) : Result =
     let problem = sessions.Head.Problem
     let steps = List.map groundStep (problem.System.Initial :: problem.System.Steps)
@@ -178,11 +226,25 @@ let private decide (sessions: Session list) (request: Request) (consistency: Cer
     {
         Verdicts = verdicts
         StoredLemmas = reporter.StoredLemmas
+        Obligations = []
+        Uses = ""
+        Cache = ""
+        Pending = []
         Hazards = hazards problem request.Cancel
     }
 
-/// The invariants that the request names must exist.
-let prove (solver: ISolver) (program: Program) (request: Request) : Result =
+/// The invariants that the request names must exist. A program with a proof file needs `Lemmas.Written`.
+let prove (solver: ISolver) (written: Program) (request: Request) : Result =
+    let program =
+        match request.Lemmas, written.Proof with
+        | Lemmas.Written _, None ->
+            { written with
+                Proof = Some Mommie.Core.Model.Proofs.bare
+            }
+        | Lemmas.Written _, Some _
+        | _, None -> written
+        | _, Some _ -> invalidArg (nameof request) "lemmas are not inferred for a proof file"
+
     let problem = Problem(solver, Translate.systemOf program, request.Cancel)
     // fsharplint:disable-next-line RedundantNewKeyword
     let sessions = List.init (max 1 request.Workers) (fun _ -> new Session(problem))
@@ -194,6 +256,10 @@ let prove (solver: ISolver) (program: Program) (request: Request) : Result =
                     for claim in request.Claims -> claim, Verdicts.undecided obstacle, TimeSpan.Zero
                 ]
             StoredLemmas = StoredLemmas.print []
+            Obligations = []
+            Uses = ""
+            Cache = ""
+            Pending = []
             Hazards = []
         }
 
@@ -202,7 +268,10 @@ let prove (solver: ISolver) (program: Program) (request: Request) : Result =
             let anything: Question<Candidate> = question Formulas.yes (deepening [])
 
             match ask sessions.Head anything with
-            | Satisfied(_, proof) -> decide sessions request (Certificates.consistency proof)
+            | Satisfied(_, proof) ->
+                match request.Lemmas with
+                | Lemmas.Written aids -> checkWritten sessions request aids (Certificates.consistency proof)
+                | _ -> decide sessions request (Certificates.consistency proof)
             | Refuted _ -> refuse Obstacle.Contradictory
             | TooLarge -> refuse (Obstacle.SolverFailed "the solver cannot tell whether the ASSUMEs admit an instance")
             | SolverError reason -> refuse (Obstacle.SolverFailed reason)

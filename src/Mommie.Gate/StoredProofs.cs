@@ -3,7 +3,7 @@ using Mommie.Tooling.Input;
 
 namespace Mommie.Gate;
 
-/// <summary>The committed proofs of one program's invariants: rechecked from their lemmas, or inferred again.</summary>
+/// <summary>The committed proofs of one program's invariants: rechecked from its proof file or stored lemmas, or inferred again.</summary>
 /// <param name="disk">Reads the committed files.</param>
 /// <param name="program">The program; it has no errors.</param>
 /// <param name="invariants">The invariants that the manifest lists as proved.</param>
@@ -19,6 +19,7 @@ internal sealed class StoredProofs(
 {
     private const string Refresh = "`mommie gate --update` infers the lemmas again and rewrites the proof.";
 
+    private readonly SourceText? written = WrittenProof.Beside(disk, program);
     private readonly List<Diagnostic> findings = [];
     private readonly List<string> lines = [];
 
@@ -29,7 +30,7 @@ internal sealed class StoredProofs(
     internal IReadOnlyList<string> Lines => lines;
 
     /// <summary>The files that hold the proofs.</summary>
-    internal IReadOnlyList<string> Paths => [LemmaPath, ScriptPath];
+    internal IReadOnlyList<string> Paths => written is null ? [LemmaPath, ScriptPath] : [ScriptPath];
 
     private string LemmaPath => Path.Combine(folder, InvariantCertificate.LemmaFile);
 
@@ -45,10 +46,20 @@ internal sealed class StoredProofs(
                 "the manifest lists proved invariants, but this file is missing",
                 Refresh
             );
-        if (disk.TryRead(LemmaPath)?.Text is not { } lemmas)
+        if (Lemmas() is not { } lemmas)
             return;
         var report = Prove(lemmas);
-        Record(report, claim => ("MOM8114", $"the stored lemmas no longer prove {claim.Invariant}", Refresh));
+        Record(
+            report,
+            claim =>
+                written is null
+                    ? ("MOM8114", $"the stored lemmas no longer prove {claim.Invariant}", Refresh)
+                    : (
+                        "MOM8114",
+                        $"the proof file no longer proves {claim.Invariant}",
+                        "`mommie prove` shows the open obligations."
+                    )
+        );
         if (IsProved(report) && File.Exists(ScriptPath) && !IsScriptCurrent(lemmas))
             Fail(
                 "MOM8105",
@@ -64,9 +75,9 @@ internal sealed class StoredProofs(
     /// </summary>
     internal IReadOnlyList<(string Path, string Text)> Update()
     {
-        var lemmas = disk.TryRead(LemmaPath)?.Text;
+        var lemmas = Lemmas();
         var report = lemmas is null ? null : Prove(lemmas);
-        if (report is null || !IsProved(report))
+        if (report is null || (written is null && !IsProved(report)))
         {
             report = Prove(null);
             lemmas = report.Induction?.Certificate.FirstOrDefault(f => f.Name == InvariantCertificate.LemmaFile)?.Text;
@@ -86,19 +97,28 @@ internal sealed class StoredProofs(
         );
         if (!IsProved(report) || lemmas is null)
             return [];
+        if (written is not null)
+            disk.Write(WrittenProof.UsesPath(written), report.Induction!.Uses);
         return
         [
             .. report
                 .Induction!.Certificate.Select(file => (Path: Path.Combine(folder, file.Name), file.Text))
-                .Where(file => file.Path != ScriptPath || !IsScriptCurrent(lemmas)),
+                .Where(file => Paths.Contains(file.Path) && (file.Path != ScriptPath || !IsScriptCurrent(lemmas))),
         ];
     }
 
     private static bool IsProved(VerifyReport report) =>
         report.Induction is { } induction && induction.Invariants.All(c => c.Verdict == ProofVerdict.Proved);
 
+    private string? Lemmas() =>
+        written is null ? disk.TryRead(LemmaPath)?.Text : InvariantCertificate.LemmasOf(written);
+
     private VerifyReport Prove(string? lemmas) =>
-        prove(new ProveOptions { Invariants = invariants, StoredLemmas = lemmas });
+        prove(
+            written is null
+                ? new() { Invariants = invariants, StoredLemmas = lemmas }
+                : WrittenProof.Attach(disk, program, new() { Invariants = invariants, Refute = false })
+        );
 
     private bool IsScriptCurrent(string lemmas) =>
         disk.TryRead(ScriptPath) is { } script

@@ -10,9 +10,13 @@ open Mommie.Core.Typing
 /// One version of a program's text while it is written, and what an editor asks about it. Lines and columns count from 1. What is
 /// costly is found when it is first asked for; it recurses deeply where the text does.
 [<Sealed>]
-type ProgramDraft(source: SourceText) =
+type ProgramDraft private (source: SourceText, subject: Reading.Read option) =
 
-    let read = Reading.read source
+    let isProof =
+        source.Path.EndsWith(".proof", System.StringComparison.OrdinalIgnoreCase)
+
+    let reading = if isProof then Reading.proof subject else Reading.read
+    let read = reading source
     let references = lazy Reading.references read
     let draft = lazy Drafts.program source.Path source.Text
 
@@ -31,8 +35,14 @@ type ProgramDraft(source: SourceText) =
 
     let documented = lazy documentation read
 
-    static let syntaxAndTypes (source: SourceText) text =
-        (Reading.read { source with Text = text }).Diagnostics
+    let syntaxAndTypes (source: SourceText) text =
+        (reading { source with Text = text }).Diagnostics
+
+    /// A path that ends in `.proof` is that of a proof file, which has only diagnostics of syntax, folds and colours.
+    new(source: SourceText) = ProgramDraft(source, None)
+
+    /// This program's proof file, with the diagnostics of names and types too.
+    member _.Proof(proof: SourceText) : ProgramDraft = ProgramDraft(proof, Some read)
 
     /// The program after changes of its text.
     member _.With(edits: IReadOnlyList<TextFix>) : ProgramDraft =

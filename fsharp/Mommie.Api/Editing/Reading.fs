@@ -77,6 +77,22 @@ let read (source: SourceText) : Read =
         Broken = written.IsNone
     }
 
+/// Reads a proof file. Its names and types are checked only against a program without errors.
+let proof (program: Read option) (source: SourceText) : Read =
+    let written, syntax = Parser.parseProof source.Path source.Text
+
+    let types =
+        match written, program |> Option.map (fun r -> r.Tree, r.Typed) with
+        | Some tree, Some(Some subject, Some typed) -> snd (ProofFiles.check subject typed tree)
+        | _ -> []
+
+    {
+        Source = source
+        Understood = lazy understand "" None
+        Diagnostics = syntax @ types
+        Broken = written.IsNone
+    }
+
 /// Reads what can be read, without a word of what is wrong. `asked` is a name of the text that stands for nothing, about which the
 /// listener hears what could stand there.
 let partly (asked: string) (source: SourceText) : Read =

@@ -19,9 +19,10 @@ let subject (source: SourceText) (program: Program) (claim: Outcome.Claim) (time
     {
         Claim = claim
         Place =
-            program.Properties
-            |> List.tryFind (fun p -> Outcome.Claim.Invariant p.Name = claim)
-            |> Option.map _.Span
+            [ for p in program.Properties -> p.Name, p.Span ]
+            @ Mommie.Core.Model.Proofs.loops program
+            |> List.tryFind (fun (name, _) -> Outcome.Claim.Invariant name = claim)
+            |> Option.map snd
             |> Option.defaultValue (Load.wholeFile source.Path)
         Seconds = time.TotalSeconds
     }
@@ -48,6 +49,8 @@ let private bare (subject: Subject) (verdict: ProofVerdict) : ClaimReport =
         Obstacle = null
         Approximations = [||]
         Counterexample = null
+        Open = [||]
+        WaitsFor = [||]
         Run = null
     }
 
@@ -91,7 +94,7 @@ let contradicted (subject: Subject) (first: string) (second: string) (question: 
 
     { bare subject ProofVerdict.Undecided with
         Obstacle =
-            warning subject "MOM8110" $"{first} says {expected} of {question.Guard}, {second} says {found}"
+            warning subject "MOM8110" $"{first} says {expected} of \"{question.Title}\", {second} says {found}"
             |> Diagnostic.withMend "One of the two solvers is wrong; rely on neither."
             |> Convert.diagnostic
     }
@@ -122,15 +125,60 @@ let private counterexample (refuted: Outcome.Claim list) (c: Outcome.Counterexam
             |> Convert.strings
     }
 
+/// An obligation as a report has it.
+let obligation
+    (refuted: Outcome.Claim list)
+    (result: Outcome.ObligationResult, found: Outcome.Counterexample option)
+    : LemmaObligation =
+    let status, lemmas =
+        match result.Status with
+        | Outcome.Status.Holds used -> "holds", used
+        | Outcome.Status.Unchanged used -> "unchanged", used
+        | Outcome.Status.ModelRemains -> "a model remains", []
+        | Outcome.Status.DepthReached busiest -> "depth reached", busiest
+        | Outcome.Status.BudgetSpent busiest -> "budget spent", busiest
+        | Outcome.Status.NotChecked _ -> "not checked", []
+
+    {
+        Lemma = result.Lemma
+        Step = result.Step
+        Status = status
+        IsOpen = not (result.Status.IsHolds || result.Status.IsUnchanged)
+        Lemmas = Convert.strings (List.distinct lemmas)
+        Counterexample = found |> Option.map (counterexample refuted) |> Option.toObj
+    }
+
+/// The row of a program whose RETIREs the prover cannot vouch for.
+let retire (subject: Subject) : ClaimReport =
+    { bare subject ProofVerdict.Undecided with
+        Obstacle =
+            Diagnostic.warning
+                "MOM3207"
+                subject.Place
+                "the prover does not check that no trigger needs a statement after this RETIRE"
+            |> Diagnostic.withMend
+                "`mommie verify` checks it in each MODEL. Select claims with --invariant to leave it out."
+            |> Convert.diagnostic
+    }
+
 let private notInductive (options: ProveOptions) (subject: Subject) (failure: Outcome.Failure) : Diagnostic =
+    let steps = [ for result, _ in failure.Open -> result.Step ]
+
     let culprit =
         match failure.Counterexample with
+        | _ when steps = [ "" ] -> "it does not follow from the lemmas"
+        | _ when steps.Length > 1 || steps.Length = 1 && failure.Counterexample.IsNone ->
+            $"""it is open {steps
+                            |> List.map (fun s -> if s.Contains '.' then "at " + s else s)
+                            |> String.concat ", "}"""
         | Some { Transition = Some transition } -> $"{transition} does not preserve it"
         | Some _ -> "the prover cannot show it of the initial state"
         | None -> "no inductive proof was found"
 
     let lemma =
-        if options.Infer then
+        if not (isNull options.Proof) then
+            "Add it to the proof file."
+        elif options.Infer then
             "Write that lemma as an INVARIANT."
         else
             "Write that lemma as an INVARIANT, or drop --no-infer."
@@ -140,9 +188,10 @@ let private notInductive (options: ProveOptions) (subject: Subject) (failure: Ou
         | Some { Transition = Some _ } ->
             $"The state before this step is probably unreachable, and a lemma has to say why. {lemma}"
         | Some _ -> "Check the claim against the initial values, at every size that ASSUME allows."
-        | None -> "Write a lemma as an INVARIANT."
+        | None when isNull options.Proof -> "Write a lemma as an INVARIANT."
+        | None -> "Add a lemma or a corollary, or choose the hypotheses with USING."
 
-    if isNull options.StoredLemmas then
+    if isNull options.StoredLemmas && options.Refute && options.Lemmas.Count = 0 then
         warning subject "MOM3201" $"{culprit}, but no run to a violation was found"
         |> Diagnostic.withMend fix
     else
@@ -151,6 +200,7 @@ let private notInductive (options: ProveOptions) (subject: Subject) (failure: Ou
 let private obstacle (options: ProveOptions) (subject: Subject) (failure: Outcome.Failure) : Diagnostic =
     match failure.Obstacle with
     | Outcome.Obstacle.NotInductive -> notInductive options subject failure
+    | Outcome.Obstacle.Waiting lemmas -> warning subject "MOM3208" $"""it is waiting for {String.concat ", " lemmas}"""
     | Outcome.Obstacle.OutOfTime ->
         warning subject "MOM3203" "neither a proof nor a run to a violation was found in time"
         |> Diagnostic.withMend "Raise --time-limit, select it with --invariant, or write a lemma as an INVARIANT."
@@ -177,6 +227,11 @@ let undecided
                 Diagnostic.info "MOM3202" a.Span $"the prover replaced {a.Construct} with an arbitrary value")
             |> Convert.diagnostics
         Counterexample = failure.Counterexample |> Option.map (counterexample refuted) |> Option.toObj
+        Open = Convert.list (obligation refuted) failure.Open
+        WaitsFor =
+            match failure.Obstacle with
+            | Outcome.Obstacle.Waiting lemmas -> Convert.strings lemmas
+            | _ -> [||]
     }
 
 /// A warning for each transition that one of the proofs shows to be disabled forever.

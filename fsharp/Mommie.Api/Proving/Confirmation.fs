@@ -26,7 +26,7 @@ let secondTo (first: Solver.ISolver) : string =
 
 let private answer (session: Solver.ISession) (question: Outcome.Question) : Solver.Answer =
     try
-        session.Check [ question.Guard ]
+        session.CheckWith question.Text
     with :? InvalidOperationException ->
         // The session was disposed to stop it.
         Solver.Unknown "the solver stopped"
@@ -66,7 +66,17 @@ let opinions
     let found = Array.create all.Length (Opinion.Unknown "it was not asked")
     let options = ParallelOptions(MaxDegreeOfParallelism = workers)
 
-    Parallel.For(0, all.Length, options, fun i -> found[i] <- ask solver cancel all[i])
+    Parallel.For(
+        0,
+        all.Length,
+        options,
+        fun i ->
+            found[i] <-
+                if all[i].Questions.IsEmpty then
+                    Opinion.Confirms
+                else
+                    ask solver cancel all[i]
+    )
     |> ignore
 
     List.ofArray found

@@ -56,7 +56,7 @@ type InvariantCertificate =
             script.Body.TrimEnd '\n'
             for question in script.Questions do
                 let status = if question.IsSatisfiable then "sat" else "unsat"
-                $"(set-info :status {status})\n(check-sat-assuming ({question.Guard}))"
+                $"; {question.Title}\n(push 1)\n{question.Text}(set-info :status {status})\n(check-sat)\n(pop 1)"
             ""
         ]
         |> String.concat "\n"
@@ -67,16 +67,19 @@ type InvariantCertificate =
     /// The derived lemmas, for `ProveOptions.StoredLemmas`.
     static member LemmaFile = "invariants.lemmas"
 
-    static member internal Files
-        (program: Syntax.Tree.Program, proofs: (Outcome.Claim * Outcome.Script) list, lemmas: string)
-        : EmittedFile list =
-        let proved =
-            proofs
-            |> List.choose (fun (claim, _) ->
-                match claim with
-                | Outcome.Claim.Invariant name -> Some name
-                | Outcome.Claim.NoErrors -> None)
+    /// What stands for the lemmas of a proof file in `IsCurrent`: its text, whatever the layout and the line comments.
+    static member LemmasOf(proof: SourceText) : string =
+        match Syntax.Parser.parseProof proof.Path proof.Text with
+        | Some tree, _ -> Syntax.Printer.printProof tree
+        | None, _ -> proof.Text
 
+    static member internal Files
+        (
+            program: Syntax.Tree.Program,
+            proved: string list,
+            proofs: (Outcome.Claim * Outcome.Script) list,
+            lemmas: string
+        ) : EmittedFile list =
         let rest =
             $"; {program.Name.Text}: inductive proofs for every size. Run `z3 FILE` or `cvc5 --incremental FILE`.\n"
             + "; Each query states its expected answer; a solver that disagrees reports an error.\n"

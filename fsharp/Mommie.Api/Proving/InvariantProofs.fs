@@ -15,6 +15,7 @@ type Job =
     {
         Source: SourceText
         Written: Syntax.Tree.Program
+        /// with its proof file, if it has one
         Typed: Model.Tree.Program
         Options: ProveOptions
         Progress: IProgress<Progress>
@@ -28,7 +29,43 @@ let private SearchShare = 60.0
 let private invariantNames (program: Model.Tree.Program) : string list =
     program.Properties |> List.filter _.IsInvariant |> List.map _.Name
 
-/// One error for each name in the options that is no INVARIANT.
+/// The INVARIANTs, lemmas and loop invariants.
+let private goalNames (program: Model.Tree.Program) : string list =
+    invariantNames program @ List.map fst (Model.Proofs.loops program)
+
+let private isStep (wanted: string) (step: string) : bool =
+    wanted = ""
+    || step = wanted
+    || step.EndsWith("." + wanted, StringComparison.Ordinal)
+
+let private unknownSelections
+    (source: SourceText)
+    (program: Model.Tree.Program)
+    (options: ProveOptions)
+    : Diagnostic list =
+    let steps =
+        [
+            "initially"
+            for node in program.Nodes do
+                yield! node.Transitions |> List.map _.Name
+
+                if node.Init.IsSome then
+                    "INIT"
+            yield! program.Restarts |> List.map (_.Kind >> Syntax.Spelling.faultName)
+        ]
+
+    Load.unknown "MOM8016" "lemma" source.Path (goalNames program @ [ Outcome.NoErrorsName ]) options.Lemmas
+    @ Load.unknown
+        "MOM8016"
+        "step"
+        source.Path
+        (List.distinct steps)
+        [
+            if options.Step <> "" then
+                Array.last (options.Step.Split '.')
+        ]
+
+/// One error for each name in the options that the program and its proof do not have.
 let unknownInvariants (source: SourceText) (program: Model.Tree.Program) (options: ProveOptions) : Diagnostic list =
     let known = invariantNames program
 
@@ -42,18 +79,59 @@ let unknownInvariants (source: SourceText) (program: Model.Tree.Program) (option
         for name in Seq.distinct options.Invariants do
             for error in Load.unknown "MOM8016" "INVARIANT" source.Path known [ name ] do
                 error |> Diagnostic.withMend (hint name + defaultArg error.Mend "")
+        yield! unknownSelections source program options
     ]
+
+let private isPartial (job: Job) : bool = job.Options.Lemmas.Count > 0
+
+let private isEverything (job: Job) : bool =
+    job.Options.Invariants.Count = 0 && not (isPartial job)
 
 let private requested (job: Job) : Outcome.Claim list =
-    let isAll = job.Options.Invariants.Count = 0
+    let selected =
+        if isPartial job then
+            job.Options.Lemmas
+        else
+            job.Options.Invariants
 
     [
-        for name in invariantNames job.Typed do
-            if isAll || Seq.contains name job.Options.Invariants then
+        for name in goalNames job.Typed do
+            if isEverything job || Seq.contains name selected then
                 Outcome.Claim.Invariant name
-        if isAll then
+        if isEverything job || Seq.contains Outcome.NoErrorsName selected then
             Outcome.Claim.NoErrors
     ]
+
+/// The claims that have a row whether or not they are proved: the program's own, and those that were named.
+let private isListed (job: Job) (claim: Outcome.Claim) : bool =
+    let isOwn (name: string) (declaration: Syntax.Tree.Declaration) : bool =
+        match declaration with
+        | Syntax.Tree.Invariant(declared, _, _, _) -> declared.Text = name
+        | _ -> false
+
+    match claim with
+    | Outcome.Claim.Invariant name ->
+        List.contains claim (requested job)
+        && (not (isEverything job) || List.exists (isOwn name) job.Written.Declarations)
+    | Outcome.Claim.NoErrors -> false
+
+let private retire: Outcome.Claim = Outcome.Claim.Invariant Refutations.RetireName
+
+/// The first RETIRE of a record that a trigger of the same node uses.
+let private firstRetire (program: Model.Tree.Program) : Span option =
+    List.tryHead
+        [
+            for node in program.Nodes do
+                for statement in Model.Walk.nodeStatements node do
+                    match statement.Node with
+                    | Model.Tree.Retire retired when
+                        node.Transitions
+                        |> List.collect _.When
+                        |> List.exists (fun p -> p.Record = retired.Record)
+                        ->
+                        statement.Span
+                    | _ -> ()
+        ]
 
 let private workers (job: Job) : int =
     if job.Options.Workers > 0 then
@@ -66,6 +144,24 @@ let private show (job: Job) (status: string) : unit =
 
 let private without (refuted: Refutations.Found list) (claims: Outcome.Claim list) : Outcome.Claim list =
     claims |> List.except (refuted |> List.map _.Refutes)
+
+/// A cached obligation counts as confirmed, so the cache depends on the second solver.
+let private aids (job: Job) (solver: Solver.ISolver) : Outcome.Aids =
+    let second =
+        match Solver.find (Solver.Program(Confirmation.secondTo solver)) with
+        | Ok found ->
+            use installed = found
+            installed.Version
+        | Error _ -> ""
+
+    { Outcome.unaided with
+        Uses = job.Options.Uses
+        Cache = job.Options.Cache
+        Salt =
+            $"{typeof<Outcome.Aids>.Module.ModuleVersionId} {solver.Name} {solver.Version} {second} {job.Options.Seed}"
+        Only = Some(isStep job.Options.Step) |> Option.filter (fun _ -> isPartial job)
+        Seed = job.Options.Seed
+    }
 
 let private attempt
     (job: Job)
@@ -82,9 +178,10 @@ let private attempt
             Claims = claims
             Lemmas =
                 match Option.ofObj job.Options.StoredLemmas with
+                | _ when job.Typed.Proof.IsSome || isPartial job -> Outcome.Lemmas.Written(aids job solver)
                 | Some text -> Outcome.Lemmas.Stored(text.Replace("\r\n", "\n"))
                 | None when job.Options.Infer -> Outcome.Lemmas.Inferred(fun () -> samples)
-                | None -> Outcome.Lemmas.WrittenOnly
+                | None -> Outcome.Lemmas.Written(aids job solver)
             TimeLimit = job.Options.TimeLimit
             Workers = workers job
             Cancel = job.Cancel
@@ -142,9 +239,36 @@ let private decide
     (known: Refutations.Found list)
     : Outcome.Result * Refutations.Found list =
     let claims = requested job
-    let goals = List.distinct (claims @ [ Outcome.Claim.NoErrors ])
 
-    if isNull job.Options.StoredLemmas then
+    let goals =
+        List.distinct (
+            claims
+            @ [
+                Outcome.Claim.NoErrors
+                if (firstRetire job.Typed).IsSome then
+                    retire
+            ]
+        )
+
+    if not (isNull job.Options.StoredLemmas) || not job.Options.Refute || isPartial job then
+        attempt job solver [] (without known claims), known
+    elif job.Typed.Proof.IsSome then
+        // A written proof usually holds, and then no run needs to be sought.
+        let result = attempt job solver [] (without known claims)
+
+        let undecided =
+            [
+                for claim, verdict, _ in result.Verdicts do
+                    if verdict.IsUndecided then
+                        claim
+            ]
+
+        if undecided.IsEmpty || job.Cancel.IsCancellationRequested then
+            result, known
+        else
+            show job "searching for violations of the undecided claims"
+            result, known @ fst (Refutations.quick job.Cancel job.Source job.Typed undecided)
+    else
         show job "searching for violations"
 
         let quick, samples =
@@ -160,14 +284,15 @@ let private decide
             result, refuted
         else
             result, searchAgain job goals result refuted
-    else
-        attempt job solver [] (without known claims), known
 
 /// A proof establishes its written lemmas too. If a run violates one, the prover or the checker is unsound.
 let private ensureConsistent (proofs: (Outcome.Claim * Outcome.Proof) list) (refuted: Refutations.Found list) : unit =
     let established =
         [
-            for claim, proof in proofs do
+            // A MODEL's EXTERNs need not restore faithfully.
+            for claim, proof in
+                proofs
+                |> List.filter (snd >> _.Needs >> List.exists _.Text.Contains("restoring") >> not) do
                 claim
 
                 for lemma in proof.Lemmas do
@@ -183,7 +308,7 @@ let private ensureConsistent (proofs: (Outcome.Claim * Outcome.Proof) list) (ref
 let private secondOpinions
     (job: Job)
     (name: string)
-    (proofs: (Outcome.Claim * Outcome.Proof) list)
+    (proofs: (Outcome.Claim * Outcome.Script) list)
     : Map<Outcome.Claim, Confirmation.Opinion> option =
     Solver.find (Solver.Program name)
     |> Result.toOption
@@ -192,10 +317,30 @@ let private secondOpinions
         show job $"confirming the proofs with {name}"
 
         proofs
-        |> List.map (fun (_, proof) -> proof.Script)
+        |> List.map snd
         |> Confirmation.opinions second (workers job) job.Cancel
         |> List.zip (List.map fst proofs)
         |> Map.ofList)
+
+/// The opinion of a whole proof is the worst of those of its parts.
+let private combined
+    (proofs: (Outcome.Claim * Outcome.Proof) list)
+    (opinions: Map<Outcome.Claim, Confirmation.Opinion>)
+    : Map<Outcome.Claim, Confirmation.Opinion> =
+    let severity (opinion: Confirmation.Opinion) : int =
+        match opinion with
+        | Confirmation.Opinion.Confirms -> 0
+        | Confirmation.Opinion.Unknown _ -> 1
+        | Confirmation.Opinion.Contradicts _ -> 2
+
+    Map
+        [
+            for claim, proof in proofs ->
+                claim,
+                claim :: proof.Parts
+                |> List.map (fun part -> opinions[part])
+                |> List.maxBy severity
+        ]
 
 let private unconfirmed (job: Job) (second: string) (opinions: Map<Outcome.Claim, Confirmation.Opinion>) =
     [
@@ -212,14 +357,43 @@ let private unconfirmed (job: Job) (second: string) (opinions: Map<Outcome.Claim
 
 let private certificate (job: Job) (result: Outcome.Result) (proofs: (Outcome.Claim * Outcome.Proof) list) =
     // A partial result must not replace complete files.
-    if proofs.IsEmpty || job.Cancel.IsCancellationRequested then
+    if
+        proofs.IsEmpty
+        || job.Cancel.IsCancellationRequested
+        || result.Obligations |> List.exists _.Status.IsUnchanged
+    then
         []
     else
-        InvariantCertificate.Files(
-            job.Written,
-            proofs |> List.map (fun (claim, proof) -> claim, proof.Script),
-            defaultArg (Option.ofObj job.Options.StoredLemmas) result.StoredLemmas
-        )
+        let scripts = proofs |> List.map (fun (claim, proof) -> claim, proof.Script)
+
+        let proved =
+            proofs
+            |> List.map fst
+            |> List.filter (isListed job)
+            |> List.map ClaimReports.describe
+
+        match job.Options.Proof with
+        | null ->
+            InvariantCertificate.Files(
+                job.Written,
+                proved,
+                scripts,
+                defaultArg (Option.ofObj job.Options.StoredLemmas) result.StoredLemmas
+            )
+            @ [
+                if
+                    proofs
+                    |> List.exists (fun (_, proof) -> proof.Lemmas |> List.exists (fun lemma -> not lemma.IsWritten))
+                then
+                    {
+                        Name = InferredProofs.nameOf job.Typed
+                        Text = InferredProofs.write job.Written job.Typed (List.map snd proofs)
+                    }
+            ]
+        | proof ->
+            List.truncate
+                1
+                (InvariantCertificate.Files(job.Written, proved, scripts, InvariantCertificate.LemmasOf proof))
 
 let private conclude
     (job: Job)
@@ -229,8 +403,25 @@ let private conclude
     let proofs = proofsOf result
     ensureConsistent proofs refuted
     let second = Confirmation.secondTo solver
-    let asked = secondOpinions job second proofs
-    let opinions = defaultArg asked Map.empty
+
+    let asked =
+        secondOpinions job second [ for claim, proof in proofs -> claim, proof.Script ]
+
+    let opinions = asked |> Option.fold (fun _ -> combined proofs) Map.empty
+
+    // The obligations that hold of lemmas without a proof are confirmed too, before they enter the cache.
+    let pending =
+        (if result.Pending.IsEmpty then
+             None
+         else
+             secondOpinions
+                 job
+                 second
+                 [
+                     for index, script in List.indexed result.Pending -> Outcome.Claim.Invariant $"{index}", script
+                 ])
+        |> Option.fold (fun _ found -> List.ofSeq found.Values) []
+
     let subject = ClaimReports.subject job.Source job.Typed
 
     let ofProver (claim: Outcome.Claim, verdict: Outcome.Verdict, time: TimeSpan) : ClaimReport =
@@ -251,13 +442,51 @@ let private conclude
             |> List.tryFind (fun (c, _, _) -> c = claim)
             |> Option.map ofProver
 
+    let isConfirmed =
+        asked.IsNone
+        || Seq.forall (fun (opinion: Confirmation.Opinion) -> opinion.IsConfirms) (Seq.append opinions.Values pending)
+
     let accepted =
         proofs
         |> List.filter (fun (claim, _) -> not (opinions.TryFind claim |> Option.exists _.IsContradicts))
 
     {
-        Invariants = requested job |> List.filter _.IsInvariant |> List.choose report |> List.toArray
+        Invariants =
+            requested job
+            |> List.filter (isListed job)
+            |> List.choose report
+            |> List.toArray
         NoErrors = Option.toObj (report Outcome.Claim.NoErrors)
+        Retire =
+            match report retire, firstRetire job.Typed with
+            | None, Some place when isEverything job ->
+                ClaimReports.retire
+                    { subject retire TimeSpan.Zero with
+                        Place = place
+                    }
+            | found, _ -> Option.toObj found
+        OpenLemmas =
+            [
+                for claim, _, _ in result.Verdicts do
+                    if claim.IsInvariant && not (isListed job claim) then
+                        claim
+            ]
+            |> List.choose report
+            |> List.filter (fun lemma -> lemma.Verdict <> ProofVerdict.Proved && lemma.WaitsFor.Count = 0)
+            |> List.toArray
+        Obligations =
+            (if job.Typed.Proof.IsSome || isPartial job then
+                 result.Obligations
+             else
+                 [])
+            |> Convert.list (fun found -> ClaimReports.obligation [] (found, None))
+        IsPartial = isPartial job
+        Uses = result.Uses
+        Cache =
+            if isConfirmed && not job.Cancel.IsCancellationRequested then
+                result.Cache
+            else
+                null
         Temporal =
             job.Typed.Properties
             |> List.filter (fun p -> not p.IsInvariant)
@@ -269,7 +498,7 @@ let private conclude
     },
     ClaimReports.impossibleSteps job.Typed (List.map snd accepted)
     @ List.map (ClaimReports.hazard job.Typed) result.Hazards
-    @ unconfirmed job second opinions
+    @ unconfirmed job second (opinions |> Map.filter (fun claim _ -> claim.IsNoErrors || isListed job claim))
 
 /// The verdicts and the remarks on them; no verdicts if there is no solver. `known` claims are refuted already.
 let run (job: Job) (known: Refutations.Found list) : InductionReport option * Diagnostic list =

@@ -17,8 +17,13 @@ type Found =
         After: TimeSpan
     }
 
+/// That no trigger uses a retired statement. Only runs decide it.
+[<Literal>]
+let RetireName = "(RETIRE)"
+
 let private goal (claim: Outcome.Claim) : Refutation.Goal =
     match claim with
+    | Outcome.Claim.Invariant RetireName -> Refutation.Goal.Retire
     | Outcome.Claim.Invariant name -> Refutation.Goal.Invariant name
     | Outcome.Claim.NoErrors -> Refutation.Goal.NoErrors
 
@@ -26,6 +31,7 @@ let private claim (goal: Refutation.Goal) : Outcome.Claim =
     match goal with
     | Refutation.Goal.Invariant name -> Outcome.Claim.Invariant name
     | Refutation.Goal.NoErrors -> Outcome.Claim.NoErrors
+    | Refutation.Goal.Retire -> Outcome.Claim.Invariant RetireName
 
 let private found (source: SourceText) (program: Program) (time: TimeSpan) (refuted: Refutation.Refuted) : Found =
     let withModel =
@@ -74,7 +80,7 @@ let thorough
 let ofModel (program: Program) (report: ModelReport) (result: Result.ModelResult) : Found option =
     program.Models
     |> List.tryFind (fun model -> model.Name = result.Name)
-    |> Option.bind (fun model -> Refutation.refutes model result)
+    |> Option.bind (fun model -> Refutation.refutes program model result)
     |> Option.map (fun refuted ->
         {
             Refutes = claim refuted

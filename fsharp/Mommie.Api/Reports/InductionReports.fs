@@ -41,6 +41,20 @@ type InductionCounterexample =
         Suggestions: IReadOnlyList<string>
     }
 
+/// One lemma at one step.
+type LemmaObligation =
+    {
+        Lemma: string
+        /// `Role.Name`, `initially`, or empty for a corollary.
+        Step: string
+        /// `holds`, `unchanged`, `a model remains`, `depth reached`, `budget spent` or `not checked`.
+        Status: string
+        IsOpen: bool
+        /// The lemmas that its proof uses; of an open one, those with the most instances.
+        Lemmas: IReadOnlyList<string>
+        Counterexample: InductionCounterexample | null
+    }
+
 /// A run that refutes a claim.
 type RefutingRun =
     {
@@ -73,6 +87,10 @@ type ClaimReport =
         /// Constructs that the failed attempt replaced by arbitrary values.
         Approximations: IReadOnlyList<Diagnostic>
         Counterexample: InductionCounterexample | null
+        /// All its open obligations, if lemmas were not inferred.
+        Open: IReadOnlyList<LemmaObligation>
+        /// The lemmas with open obligations that it rests on, if it has none itself.
+        WaitsFor: IReadOnlyList<string>
         Run: RefutingRun | null
     }
 
@@ -82,6 +100,18 @@ type InductionReport =
         Invariants: IReadOnlyList<ClaimReport>
         /// Null if the claim was neither attempted nor refuted.
         NoErrors: ClaimReport | null
+        /// That no trigger uses a retired statement, which is never proved. Null if that cannot happen or was not asked for.
+        Retire: ClaimReport | null
+        /// The lemmas and loop invariants that are not proved, other than `Invariants`.
+        OpenLemmas: IReadOnlyList<ClaimReport>
+        /// Of a proof file, or of selected lemmas; empty otherwise.
+        Obligations: IReadOnlyList<LemmaObligation>
+        /// Whether only selected obligations were checked, so that nothing is proved.
+        IsPartial: bool
+        /// The lemmas that each obligation used, to be kept beside the proof file.
+        Uses: string
+        /// The obligations that hold, for `ProveOptions.Cache`; null if the second solver left any in doubt.
+        Cache: string | null
         /// The program's temporal PROPERTYs, which the prover does not attempt.
         Temporal: IReadOnlyList<string>
         /// Name and version.
@@ -93,9 +123,11 @@ type InductionReport =
         Certificate: IReadOnlyList<EmittedFile>
     }
 
-    /// The invariants, then the absence of errors.
+    /// The invariants and open lemmas, then the absence of errors.
     member report.Claims: IReadOnlyList<ClaimReport> =
         [|
             yield! report.Invariants
+            yield! report.OpenLemmas
             yield! Option.toList (Option.ofObj report.NoErrors)
+            yield! Option.toList (Option.ofObj report.Retire)
         |]

@@ -18,6 +18,27 @@ type ProveOptions() =
     /// The lemma file of an earlier proof. If given, nothing is inferred and no violation is searched for.
     member val StoredLemmas: string | null = null with get, set
 
+    /// The program's proof file. If given, nothing is inferred.
+    member val Proof: SourceText | null = null with get, set
+
+    /// `InductionReport.Uses` of an earlier run.
+    member val Uses: string = "" with get, set
+
+    /// `InductionReport.Cache` of an earlier run. The certificate is empty if this spares any obligation.
+    member val Cache: string = "" with get, set
+
+    /// Check only the obligations of these lemmas, without what they rest on and without a search for violations.
+    member val Lemmas: IReadOnlyList<string> = [||] with get, set
+
+    /// With `Lemmas`: only at this transition, or `initially`. Empty for all.
+    member val Step: string = "" with get, set
+
+    /// For the solver's random choices, when written lemmas are checked.
+    member val Seed: uint32 = 0u with get, set
+
+    /// Whether to look for runs that violate the claims.
+    member val Refute: bool = true with get, set
+
     /// For the search for all proofs together.
     member val TimeLimit = ProveOptions.DefaultTimeLimit with get, set
 
@@ -39,6 +60,9 @@ type VerifyOptions() =
 
     /// The MODELs to check, by name; empty for all.
     member val Models: IReadOnlyList<string> = [||] with get, set
+
+    /// A proof file whose lemmas and loop invariants the MODELs check, with the INVARIANTs and instead of what they name.
+    member val Lemmas: SourceText | null = null with get, set
 
     /// Whether MODELs are checked at all.
     member val CheckModels = true with get, set

@@ -52,7 +52,8 @@ let report'
     let nothing =
         proofs |> List.forall (fun p -> p.Obligations.Count = 0)
         && models |> List.forall (fun m -> m.Checked.Count + m.Reachable.Count = 0)
-        && induction |> Option.forall (fun i -> i.Invariants.Count = 0)
+        && induction
+           |> Option.forall (fun i -> i.Invariants.Count + i.Obligations.Count = 0)
 
     let claims = induction |> Option.toList |> Seq.collect _.Claims
 

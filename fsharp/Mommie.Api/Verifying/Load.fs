@@ -53,6 +53,18 @@ let program (source: SourceText) : Loaded =
                 loaded.Diagnostics
     }
 
+/// The program combined with its proof file, unless that has errors.
+let proof
+    (written: Syntax.Tree.Program)
+    (typed: Model.Tree.Program)
+    (source: SourceText)
+    : Model.Tree.Program option * Diagnostic list =
+    match Syntax.Parser.parseProof source.Path source.Text with
+    | None, syntax -> None, syntax
+    | Some tree, syntax ->
+        let combined, types = Typing.ProofFiles.check written typed tree
+        combined, syntax @ types
+
 /// A deployment as written, with fixes that were tried.
 let deployment (source: SourceText) : Syntax.DeploymentTree.Deployment option * Diagnostic list =
     let parse text =

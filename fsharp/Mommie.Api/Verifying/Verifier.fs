@@ -120,6 +120,36 @@ type Verifier =
                     Diagnostic.info "MOM4013" r.Span $"{r.Name} is checked by no MODEL: nothing is claimed about it"
         ]
 
+    /// The program with the proof file, if one is given and has no errors.
+    static let withProof
+        (proof: SourceText | null)
+        (written: Syntax.Tree.Program, program: Model.Tree.Program)
+        : Model.Tree.Program * Diagnostic list =
+        match proof with
+        | null -> program, []
+        | text ->
+            let combined, problems = Load.proof written program text
+            defaultArg combined program, problems
+
+    /// The program whose MODELs check every lemma, and nothing temporal.
+    static let checkingLemmas (combined: Model.Tree.Program) : Model.Tree.Program =
+        let names = combined.Properties |> List.filter _.IsInvariant |> List.map _.Name
+
+        match combined.Proof with
+        | None -> combined
+        | Some _ ->
+            { combined with
+                Models =
+                    [
+                        for model in combined.Models ->
+                            { model with
+                                Check = names
+                                Reaches = []
+                            }
+                    ]
+                Scenarios = []
+            }
+
     static let proveInvariants
         (options: ProveOptions)
         (progress: IProgress<Progress>)
@@ -192,24 +222,45 @@ type Verifier =
                 |> Seq.collect (fun d -> Syntax.Parser.lookAlikes (source.Path, source.Text) (d.Path, d.Text))
                 |> List.ofSeq
 
-            let input = loaded.Diagnostics @ wrong @ List.collect snd parsed @ alike
+            let instrumented, lemmaProblems = withProof options.Lemmas (written, program)
+            let searched = checkingLemmas instrumented
+
+            let proved, proofProblems =
+                match options.Prove with
+                | null -> program, []
+                | prove -> withProof prove.Proof (written, program)
+
+            let input =
+                loaded.Diagnostics
+                @ wrong
+                @ List.collect snd parsed
+                @ alike
+                @ (if lemmaProblems.IsEmpty then
+                       proofProblems
+                   else
+                       lemmaProblems)
 
             if List.exists Diagnostic.isError input then
                 Conclusion.refused source loaded input
             else
                 let asked =
-                    program.Models
+                    searched.Models
                     |> List.filter (fun m ->
                         options.CheckModels
                         && (options.Models.Count = 0 || Seq.contains m.Name options.Models))
 
                 let models, found, searches =
                     asked
-                    |> List.map (checkModel search options progress cancel source program)
+                    |> List.map (checkModel search options progress cancel source searched)
                     |> List.unzip3
 
                 let results = List.map snd searches
-                let firesOnce = FiresOnce.warnings source program searches
+
+                let firesOnce =
+                    if searched.Proof.IsSome then
+                        []
+                    else
+                        FiresOnce.warnings source program searches
 
                 use prover = Deployments.prover options cancel
 
@@ -224,9 +275,9 @@ type Verifier =
                 let induction, proofRemarks =
                     match Option.ofObj options.Prove with
                     | Some prove ->
-                        List.map2 (Refutations.ofModel program) models results
+                        List.map2 (Refutations.ofModel searched) models results
                         |> List.choose id
-                        |> proveInvariants prove progress cancel (source, written, program)
+                        |> proveInvariants prove progress cancel (source, written, proved)
                     | None -> None, []
 
                 let leftOut =
@@ -266,8 +317,15 @@ type Verifier =
         let loaded = Load.program source
 
         match loaded.Written, loaded.Program with
-        | Some written, Some program ->
-            match InvariantProofs.unknownInvariants source program options with
+        | Some written, Some alone ->
+            let program, problems = withProof options.Proof (written, alone)
+
+            match
+                (if List.exists Diagnostic.isError problems then
+                     problems
+                 else
+                     InvariantProofs.unknownInvariants source program options)
+            with
             | [] ->
                 match proveInvariants options progress cancel (source, written, program) [] with
                 | None, errors -> Conclusion.refused source loaded (loaded.Diagnostics @ errors)

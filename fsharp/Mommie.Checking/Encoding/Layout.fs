@@ -75,6 +75,8 @@ type Layout(world: World) =
                 yield [| Place.oracle |]
             if world.StageAt >= 0 then
                 yield [| world.StageAt |]
+            if not world.SharedAt.IsEmpty then
+                yield Array.ofSeq world.SharedAt.Values
             if not world.Counters.Named.IsEmpty then
                 yield world.Counters.Named |> List.map snd |> Array.ofList
         |]

@@ -334,7 +334,7 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
                 | _ -> []
 
             match
-                List.filter ((<=) 0) (world.StageAt :: places)
+                List.filter ((<=) 0) (world.StageAt :: places @ List.ofSeq world.SharedAt.Values)
                 |> List.map layout.GroupOf
                 |> List.distinct
             with

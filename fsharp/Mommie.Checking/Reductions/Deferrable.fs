@@ -36,6 +36,7 @@ let private grows (world: World) (s: Statement) : bool =
         world.Program.Externs
         |> List.exists (fun e -> e.Name = name && e.Kind = ExternKind.Stateful)
     | PublishStatement p -> (RetireCheck.citing world.Recitable p).IsEmpty
+    | Annotation _
     | Retire _ -> false
     | LocalValue _
     | Assign _

@@ -126,7 +126,7 @@ let changes (world: World) (before: State) (after: State) : Change list =
                 yield! change i.Known[k] ("known " + r) (Data.held world.Program)
                 yield! cited world before after i.Principal r
 
-        for name, place in ("crashed", Place.crashed) :: world.Counters.Named do
+        for name, place in ("crashed", Place.crashed) :: world.Counters.Named @ Map.toList world.SharedAt do
             if not (Value.Same(before[place], after[place])) then
                 yield
                     {

@@ -20,10 +20,12 @@ open Mommie.Checking.Witness
 /// Something that is claimed of every reachable state.
 [<RequireQualifiedAccess>]
 type Goal =
-    /// the INVARIANT is defined and true
+    /// the INVARIANT, lemma or loop invariant is defined and true
     | Invariant of name: string
     /// no step has an evaluation error or a failed ASSERT
     | NoErrors
+    /// no trigger uses a statement that its node has retired
+    | Retire
 
 /// A run that violates a goal.
 type Refuted =
@@ -66,14 +68,22 @@ let private isArtefact (model: Model) (span: Span) (cause: ErrorKind option) : b
        @ model.GlobalBounds
        |> List.exists (Walk.exists (fun e -> Span.same e.Span span))
 
+/// The goal that a failing step refutes. An error in ghost code refutes nothing, since the program does not have it.
+let private goalAt (program: Program) (span: Span) (cause: ErrorKind option) : Goal option =
+    match Proofs.loopAt program span with
+    | Some label -> Some(Goal.Invariant label)
+    | None when Proofs.isGhostCode program span -> None
+    | None when cause = Some ErrorKind.RetiredStatement -> Some Goal.Retire
+    | None -> Some Goal.NoErrors
+
 /// The goal that the result of checking the MODEL refutes, if any.
-let refutes (model: Model) (result: ModelResult) : Goal option =
+let refutes (program: Program) (model: Model) (result: ModelResult) : Goal option =
     match result.Violation with
     | Some v when v.Kind = ViolationKind.Temporal -> None
     // A proof assumes that there are none. A failing step does not show whether it is one.
     | Some _ when Restarts.allowsDuplicates model -> None
     | Some v when v.Kind = ViolationKind.Evaluation && isArtefact model v.Span v.Cause -> None
-    | Some v when v.Trace.Steps |> List.exists _.Fails -> Some Goal.NoErrors
+    | Some v when v.Trace.Steps |> List.exists _.Fails -> goalAt program v.Span v.Cause
     | Some v -> Some(Goal.Invariant v.Property)
     | None -> None
 
@@ -111,7 +121,9 @@ let private focus (goal: Goal) (finding: Finding) : Model =
                     None
             Check =
                 match goal with
-                | Goal.Invariant name -> [ name ]
+                | Goal.Invariant name when List.contains name model.Check -> [ name ]
+                | Goal.Invariant _
+                | Goal.Retire
                 | Goal.NoErrors -> model.Check
         }
 
@@ -162,7 +174,7 @@ type private Refuter(program: Program, goals: Goal list) =
 
             let result = Checker.check options program checking
 
-            match refutes model result with
+            match refutes program model result with
             | Some goal when isOpen goal ->
                 add goal checking result
                 this.Search(options, model)
@@ -210,8 +222,11 @@ type private Refuter(program: Program, goals: Goal list) =
                 for property, truth in invariants do
                     note (Goal.Invariant property.Name) run (Ending.Invariant property) (violates truth run)
             | Event.Failed(run, move, failure) ->
-                if isOpen Goal.NoErrors then
-                    note Goal.NoErrors run (Ending.Step(move, failure)) (fun () -> isReal failure)
+                for goal in
+                    goalAt program failure.Span failure.Cause
+                    |> Option.filter isOpen
+                    |> Option.toList do
+                    note goal run (Ending.Step(move, failure)) (fun () -> isReal failure)
 
     /// Turns the noted violations into refutations.
     member _.Conclude() : unit =
@@ -219,7 +234,7 @@ type private Refuter(program: Program, goals: Goal list) =
             let model = focus goal finding
 
             Witness.results finding.Plan finding.Run finding.Ending
-            |> Seq.tryFind (fun result -> refutes model result = Some goal)
+            |> Seq.tryFind (fun result -> refutes program model result = Some goal)
             |> Option.iter (add goal model)
 
         findings.Clear()

@@ -90,6 +90,7 @@ and private statement (edit: Edit) (s: Statement) : Statement list =
         | Emit(output, arguments) -> Emit(output, List.map one arguments)
         | Assert e -> Assert(one e)
         | Retire p -> Retire(pattern edit p)
+        | Annotation _ -> s.Node
 
     edit.Statement { s with Node = node }
 

@@ -156,6 +156,8 @@ let ofStatement (s: Statement) : ErrorKind list =
     | LocalExtern _
     | CallExtern _ -> [ ErrorKind.EmptyUniverse ]
     | ForEach(_, source, _) -> unless source.Type.IsTSeq ErrorKind.OrderDependence
+    // Its errors are those of the proof.
+    | Annotation _ -> []
     // A later trigger raises the first of these.
     | Retire _ -> [ ErrorKind.RetiredStatement; ErrorKind.Misplaced ]
 

@@ -41,5 +41,14 @@ let rec statement (f: string -> string) (s: Statement) : Statement =
         | Emit(o, args) -> Emit(o, List.map one args)
         | Assert e -> Assert(one e)
         | Retire p -> Retire(pattern f p)
+        | Annotation(GhostCode code) -> Annotation(GhostCode(block code))
+        | Annotation(Maintains invariant) ->
+            Annotation(
+                Maintains
+                    { invariant with
+                        Visited = binder f invariant.Visited
+                        Maintained = one invariant.Maintained
+                    }
+            )
 
     { s with Node = node }

@@ -102,6 +102,11 @@ and pattern (f: Rules) (p: Pattern) : Pattern =
             | AllOf e -> AllOf(expr f e)
             | AtLeast(b, s, n) -> AtLeast(Option.map (binder f) b, expr f s, expr f n)
             | ExactlyMany(b, s, n) -> ExactlyMany(binder f b, expr f s, expr f n)
+        Verifier =
+            match p.Verifier with
+            | VerifierMe
+            | AnyVerifier -> p.Verifier
+            | Addressee e -> Addressee(expr f e)
         Auditor =
             match p.Auditor with
             | NoAuditor -> NoAuditor

@@ -112,6 +112,8 @@ and IssuerSlot =
 and VerifierSlot =
     | VerifierMe
     | AnyVerifier
+    /// this principal is among the verifiers; in PUBLISHED only, and it uses none of the pattern's names
+    | Addressee of Expr
 
 /// What a pattern asks of the auditors.
 and AuditorSlot =
@@ -219,6 +221,31 @@ and StatementNode =
     | Emit of output: string * Expr list
     | Assert of Expr
     | Retire of Pattern
+    /// only in a program that has been combined with its proof file
+    | Annotation of Annotation
+
+/// What a proof file adds to a body. `Walk.statements` does not enter it.
+and Annotation =
+    /// locals, IFs and assignments to the proof's ghosts
+    | GhostCode of Statement list
+    /// at the start of a FOREACH's body
+    | Maintains of LoopInvariant
+
+/// A formula that holds before each iteration of its loop, and after the last.
+and LoopInvariant =
+    {
+        /// such as `applyUpTo.e`
+        Label: string
+        /// the number of finished iterations; over a SET, the members visited
+        Visited: Binder
+        /// the locals that stand for `OLD(x)`, each with the variable that it reads on entry
+        Olds: (string * Expr) list
+        Maintained: Expr
+        LoopHints: Hints
+    }
+
+/// The hypotheses of `USING`, by step, or by None for all steps.
+and Hints = (string option * string list) list
 
 /// `d` or `d * e`
 type Delay =
@@ -529,6 +556,25 @@ type Model =
         Span: Span
     }
 
+/// How a proof file treats one of the program's `Properties`.
+type Lemma =
+    {
+        LemmaName: string
+        /// it follows in one state from the LEMMAs and the earlier corollaries
+        IsCorollary: bool
+        Hints: Hints
+    }
+
+/// What a proof file declares, besides the properties, variables and annotations that it adds to the program.
+type ProofParts =
+    {
+        /// `Variable` and assignments name them too, in annotations and lemmas
+        SharedGhosts: Variable list
+        /// by role and name: the variables that the proof adds to NODEs, HISTORY included
+        NodeGhosts: Set<string * string>
+        Lemmas: Lemma list
+    }
+
 /// A whole program.
 type Program =
     {
@@ -552,4 +598,6 @@ type Program =
         Reachables: Reachable list
         Scenarios: Scenario list
         Models: Model list
+        /// None unless a proof file was added
+        Proof: ProofParts option
     }

@@ -20,6 +20,13 @@ let auditorExprs (slot: AuditorSlot) =
     | UniversallyAuditable -> []
     | AllAuditors e -> [ e ]
 
+/// The expressions of the verifier slot.
+let verifierExprs (slot: VerifierSlot) : Expr list =
+    match slot with
+    | VerifierMe
+    | AnyVerifier -> []
+    | Addressee e -> [ e ]
+
 /// The expressions of one field's constraint.
 let fieldExprs (f: FieldConstraint) =
     match f with
@@ -32,6 +39,7 @@ let fieldExprs (f: FieldConstraint) =
 /// Every expression of a pattern: slots, fields, whole-record equalities, conditions.
 let patternExprs (p: Pattern) =
     issuerExprs p.Issuer
+    @ verifierExprs p.Verifier
     @ auditorExprs p.Auditor
     @ List.collect fieldExprs p.Fields
     @ p.Is
@@ -124,7 +132,8 @@ let rec statements (body: Statement list) : Statement seq =
             | PublishStatement _
             | Emit _
             | Assert _
-            | Retire _ -> ()
+            | Retire _
+            | Annotation _ -> ()
     }
 
 /// The generators of a citation, outermost first, and its pattern.
@@ -165,7 +174,8 @@ let statementExprs (s: Statement) =
     | Emit(_, es) -> es
     | AssignAt(_, k, e) -> [ k; e ]
     | PublishStatement p -> [ p.Verifiers; p.Auditors; p.Record ]
-    | Retire _ -> []
+    | Retire _
+    | Annotation _ -> []
 
 /// The bodies of a node: those of its transitions and of INIT.
 let bodies (n: Node) =
@@ -317,6 +327,10 @@ let rec statement (v: Visitor) (s: Statement) : unit =
         Option.iter (pattern v) p.Until
         List.iter (citation v) p.Citing
     | Retire p -> pattern v p
+    | Annotation(GhostCode code) -> List.iter (statement v) code
+    | Annotation(Maintains invariant) ->
+        v.Binder invariant.Visited
+        List.iter (expr v) (invariant.Maintained :: List.map snd invariant.Olds)
 
 /// Visits a transition: trigger, conditions, body.
 let transition (v: Visitor) (t: Transition) : unit =

@@ -46,10 +46,12 @@ let formatProgram (file: string) (text: string) : Result<string, Diagnostic list
 let formatDeployment (file: string) (text: string) : Result<string, Diagnostic list> =
     settle Lexer.Language.Deployment Parser.parseDeployment Deployments.deployment file text
 
-/// The formatted text of a file, a deployment where its name ends in `.deploy`, or its syntax errors. Every comment is kept;
+/// The formatted text of a file, a deployment or a proof if its name ends in `.deploy` or `.proof`, or its syntax errors. Every comment is kept;
 /// the tree is the same; formatting twice changes nothing more.
 let format (file: string) (text: string) : Result<string, Diagnostic list> =
     if file.EndsWith ".deploy" then
         formatDeployment file text
+    elif file.EndsWith(".proof", System.StringComparison.OrdinalIgnoreCase) then
+        settle Lexer.Language.Program Parser.parseProof Printing.Proofs.proof file text
     else
         formatProgram file text

@@ -12,6 +12,10 @@ open Mommie.Core.Syntax.Parsing
 let parseProgram (file: string) (text: string) : Program option * Diagnostic list =
     Run.run Lexer.Language.Program Declarations.program file text
 
+/// The proof file in `text`. `file` goes into spans.
+let parseProof (file: string) (text: string) : ProofTree.ProofFile option * Diagnostic list =
+    Run.run Lexer.Language.Program Proofs.proof file text
+
 /// The deployment, or the mechanisms alone, in `text`. `file` goes into spans.
 let parseDeployment (file: string) (text: string) : Deployment option * Diagnostic list =
     Run.run Lexer.Language.Deployment Deployments.deployment file text

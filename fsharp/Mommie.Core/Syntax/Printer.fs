@@ -10,6 +10,9 @@ open Mommie.Core.Syntax.Printing
 let printProgram (program: Program) : string =
     Layout.render (Programs.program program)
 
+/// The text of a proof file, with its doc comments.
+let printProof (proof: ProofTree.ProofFile) : string = Layout.render (Proofs.proof proof)
+
 /// The text of a deployment.
 let printDeployment (deployment: Deployment) : string =
     Layout.render (Deployments.deployment deployment)

@@ -142,6 +142,8 @@ and ExprNode =
     | Binary of BinaryOp * Expr * Expr
     /// `FORALL x IN S, y IN T : e`
     | Quantified of Quantifier * Generator list * Expr
+    /// `FORALL [i, v, _] X m : e`, over the published statements
+    | OverStatements of Quantifier * Pattern * Expr
     /// `CHOOSE x IN S : e`
     | Choose of Generator * Expr
     /// `LET x = e : e`
@@ -212,6 +214,8 @@ and VerifierSlot =
     | VerifierMe of Span
     /// `_`
     | AnyVerifier of Span
+    /// a principal, in PUBLISHED only
+    | Addressee of Expr
 
 /// The auditor slot of a pattern.
 and AuditorSlot =

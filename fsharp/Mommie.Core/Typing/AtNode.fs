@@ -81,6 +81,7 @@ let principal
             CallPure = Set.empty
             Conditions = Map.empty
             Sites = 0
+            Proving = Proving()
         }
 
     match nodeOfRole ctx.Symbols role with

@@ -21,7 +21,7 @@ let private isFirst (ctx: Context) (name: S.Name) =
     | None -> false
 
 /// The FUNCTIONs that nodes may call. The others are left in `ctx.Conditions`.
-let private functions (ctx: Context) (p: S.Program) : M.Function list =
+let internal functions (ctx: Context) (p: S.Program) : M.Function list =
     let scope =
         { closedScope "a FUNCTION outside the NODEs" with
             Global = Allowed
@@ -256,6 +256,7 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
         |> List.map _.Role
 
     let nodes = nodes |> List.map (fun (n, symbols) -> Nodes.node ctx n symbols)
+    ctx.Proving.Nodes <- nodes
     let properties = each (Properties.property ctx byzantine)
     let reachables = each (Properties.reachable ctx)
 
@@ -305,25 +306,27 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
             Reachables = reachables
             Scenarios = []
             Models = models
+            Proof = None
         }
 
     Scenarios.attach ctx p atoms typed
 
 /// Diagnostics in the order of their places, each once.
-let private tidy (ds: Diagnostic seq) : Diagnostic list =
+let internal tidy (ds: Diagnostic seq) : Diagnostic list =
     ds
     |> List.ofSeq
     |> List.distinctBy (fun d ->
         d.Code, d.Message, d.Span.StartLine, d.Span.StartColumn, d.Span.EndLine, d.Span.EndColumn)
     |> Diagnostic.sort
 
-let private context (symbols: Symbols) (reporter: Reporter) : Context =
+let internal context (symbols: Symbols) (reporter: Reporter) : Context =
     {
         Symbols = symbols
         Reporter = reporter
         CallPure = Set.empty
         Conditions = Map.empty
         Sites = 0
+        Proving = Proving()
     }
 
 let private checkWith (reporter: Reporter) (p: S.Program) =

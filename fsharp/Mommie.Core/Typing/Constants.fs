@@ -26,6 +26,7 @@ let value
             CallPure = Set.empty
             Conditions = Map.empty
             Sites = 0
+            Proving = Proving()
         }
 
     let roles role =

@@ -141,8 +141,24 @@ let definitionIn (vars: Var list) (conjunct: Term) : (Var * Term) option =
         | Op.Variable var when List.contains var vars && not (mentions [ var ] value) -> Some(var, value)
         | _ -> None
 
+    let solved (a: Term) (b: Term) (var: Var) : (Var * Term) option =
+        (if var.Sort.IsInt && a.Sort.IsInt then
+             Linear.solve var a b
+         else
+             None)
+        |> Option.map (fun (terms, constant) ->
+            var, plus constant (List.fold (fun sum (factor, term) -> add sum (scale factor term)) (number 0L) terms))
+        |> Option.filter (snd >> mentions vars >> not)
+
     match conjunct.Op, conjunct.Arguments with
-    | Op.Equal, [| a; b |] -> defines a b |> Option.orElseWith (fun () -> defines b a)
+    | Op.Equal, [| a; b |] ->
+        defines a b
+        |> Option.orElseWith (fun () -> defines b a)
+        |> Option.orElseWith (fun () ->
+            if a.Op.IsAdd || b.Op.IsAdd then
+                List.tryPick (solved a b) vars
+            else
+                None)
     | Op.Variable _, _ -> defines conjunct yes
     | Op.Not, [| inner |] -> defines inner no
     | _ -> None

@@ -86,6 +86,10 @@ let someOf (item: Sort) : Constructor =
         Fields = [ ("value", item) ]
     }
 
+/// The role of a shared ghost, whose symbols have no node among their parameters.
+[<Literal>]
+let SharedRole = ""
+
 /// The intended interpretation of a symbol. The first parameter of a node's state is the node.
 [<RequireQualifiedAccess>]
 type Meaning =
@@ -100,10 +104,19 @@ type Meaning =
     | Constant of name: string
     | Pure of name: string
     | Text of literal: string
-    /// the value of a variable, its members if it is a SET, or its value at a key if it is a MAP
+    /// the value of a variable, its members if it is a SET, or its value at a key if it is a MAP or a flat SEQ
     | Variable of role: string * name: string
     /// the keys of a MAP variable
     | Keys of role: string * name: string
+    /// the length of a flat SEQ variable
+    | Count of role: string * name: string
+    /// what an EXTERN returns, given a history and its arguments
+    | ResultOf of name: string
+    /// the history after a call, given the history before it and its arguments; of RESTORES, given its argument alone
+    | HistoryAfter of name: string
+    | EmptyHistory
+    /// The application restores what it has saved; a proof that needs it says so.
+    | RestoresFaithfully
     | Started of role: string
     | Fired of role: string * transition: string
     /// an honest issuer has published these fields
@@ -138,6 +151,11 @@ let private symbolName (meaning: Meaning) (parameters: Sort list) : string =
     | Meaning.Text literal -> "text." + String.collect (fun (c: char) -> (int c).ToString "x4") literal
     | Meaning.Variable(role, name) -> $"var.{role}.{name}"
     | Meaning.Keys(role, name) -> $"keys.{role}.{name}"
+    | Meaning.Count(role, name) -> $"count.{role}.{name}"
+    | Meaning.ResultOf name -> $"result.{name}"
+    | Meaning.HistoryAfter name -> $"after.{name}"
+    | Meaning.EmptyHistory -> "emptyHistory"
+    | Meaning.RestoresFaithfully -> "restoresFaithfully"
     | Meaning.Started role -> $"started.{role}"
     | Meaning.Fired(role, transition) -> $"fired.{role}.{transition}"
     | Meaning.Published record -> $"published.{record}"
@@ -171,6 +189,7 @@ type Symbol(meaning: Meaning, parameters: Sort list, result: Sort, types: Type l
         match meaning with
         | Meaning.Variable _
         | Meaning.Keys _
+        | Meaning.Count _
         | Meaning.Started _
         | Meaning.Fired _
         | Meaning.Published _

@@ -45,6 +45,7 @@ let rec private execute (scope: Scope) (statement: Statement) : Scope =
     | Retire pattern ->
         inspect true pattern scope
         scope
+    | Annotation _ -> scope
 
 and private run (scope: Scope) (body: Statement list) : Scope = List.fold execute scope body
 

@@ -54,7 +54,9 @@ let private limitOf (e: Expr) : Limit option =
 
 let private walkClaim (program: Program) (claim: Claim) (visitor: Walk.Visitor) : unit =
     match claim with
-    | Claim.Invariant name -> Walk.expr visitor (program.Properties |> List.find (fun p -> p.Name = name)).Formula
+    | Claim.Invariant name ->
+        for property in program.Properties |> List.filter (fun p -> p.Name = name) do
+            Walk.expr visitor property.Formula
     | Claim.NoErrors ->
         for node in program.Nodes do
             node.Variables |> List.iter (_.Initial >> Walk.expr visitor)

@@ -16,6 +16,8 @@ type Origin =
     | Searched of ClauseSearch.FrameSearch * ClauseSearch.Literal list
     /// read from an earlier proof, with the template that it had there
     | Stored of template: string
+    /// what a loop invariant says of one step, in terms of its constants
+    | Loop of label: string
     /// the claim that no step fails; it is no hypothesis
     | NoErrors
 
@@ -34,15 +36,34 @@ type Duty =
         Obligation: Obligation option
     }
 
-    member this.Formula: Term =
-        conj
-            [
-                this.Context
-                (if this.Obligation.IsSome then
-                     this.Failure
-                 else
-                     after this.Step this.Failure)
-            ]
+    /// With the definitions of the names that it, or one of the other formulas, uses.
+    member this.FormulaWith(others: Term list) : Term =
+        let failure =
+            if this.Obligation.IsSome then
+                this.Failure
+            else
+                after this.Step this.Failure
+
+        let used = System.Collections.Generic.HashSet<Symbol>()
+
+        let isUsed (name: Term, value: Term) : bool =
+            used.Contains (symbolsOf name).Head
+            && (used.UnionWith(symbolsOf value)
+                true)
+
+        if not this.Step.Definitions.IsEmpty then
+            List.iter (symbolsOf >> used.UnionWith) (this.Context :: failure :: others)
+
+        let definitions =
+            this.Step.Definitions |> List.rev |> List.filter isUsed |> List.rev
+
+        conj (
+            this.Context
+            :: failure
+            :: [ for name, value in definitions -> equal name value ]
+        )
+
+    member this.Formula: Term = this.FormulaWith []
 
 /// The mutable parts belong to the scheduler.
 [<Sealed>]
@@ -108,11 +129,12 @@ let groundStep (step: Step) : GroundStep =
                                 Value = ground update.Value
                             }
                     ]
+                Definitions = [ for name, value in step.Definitions -> ground name, ground value ]
                 Bindings = [ for name, value in step.Bindings -> name, groundValue ground value ]
             }
     }
 
-let private inductionDuties (steps: GroundStep list) (vars: Var list) (violation: Term) : Duty list =
+let inductionDuties (steps: GroundStep list) (vars: Var list) (violation: Term) : Duty list =
     let names = constantsFor "goal" vars
     let failure = substitute names violation
 
@@ -143,23 +165,24 @@ let candidate (steps: GroundStep list) (origin: Origin) (from: string) (cost: in
 
     Candidate(formula, origin, from, cost, lazy (duties ()))
 
+/// The duty to show a condition at a point within a step.
+let dutyAt (ground: GroundStep) (obligation: Obligation) : Duty =
+    let names = constantsFor "goal" obligation.Variables
+    let close = substitute (ground.Constants @ names)
+
+    {
+        Step = ground.Closed
+        Context = close obligation.Path
+        Failure = close (neg obligation.Condition)
+        Names = names
+        Obligation = Some obligation
+    }
+
 let noErrors (steps: GroundStep list) : Candidate =
-    let dutyOf (ground: GroundStep) (obligation: Obligation) : Duty =
-        let names = constantsFor "goal" obligation.Variables
-        let close = substitute (ground.Constants @ names)
-
-        {
-            Step = ground.Closed
-            Context = close obligation.Path
-            Failure = close (neg obligation.Condition)
-            Names = names
-            Obligation = Some obligation
-        }
-
     let duties () : Duty list =
         [
             for ground in steps do
-                yield! Seq.map (dutyOf ground) ground.Closed.Log.Obligations
+                yield! Seq.map (dutyAt ground) ground.Closed.Log.Obligations
         ]
         |> List.distinctBy _.Formula
 

@@ -67,29 +67,20 @@ let consistency (proof: GroundProof<'h>) : Section =
     }
 
 let scriptOf (signature: Signature) (sections: Section list) : Script =
-    let text = StringBuilder(preamble signature)
-    let writer = Writer text
-
-    let write (index: int) (section: Section) : Question =
-        let guard = $"check!{index + 1}"
-
-        text.Append("; ").Append(section.Title.ReplaceLineEndings " ").Append('\n')
-        |> ignore
-
-        let switch = switchNamed guard
-        writer.Text switch |> ignore
-        section.Assertions |> List.iter (guarded switch >> writer.Assert)
+    let write (section: Section) : Question =
+        let text = StringBuilder()
+        let writer = Writer text
+        List.iter writer.Assert section.Assertions
 
         {
-            Guard = guard
+            Title = section.Title.ReplaceLineEndings " "
+            Text = text.ToString()
             IsSatisfiable = section.IsSatisfiable
         }
 
-    let questions = List.mapi write sections
-
     {
-        Body = text.ToString()
-        Questions = questions
+        Body = preamble signature
+        Questions = List.map write sections
     }
 
 /// Why the solver does not accept the script, if it does not.
@@ -98,8 +89,8 @@ let objection (solver: ISolver) (script: Script) : string option =
 
     script.Questions
     |> List.tryPick (fun question ->
-        match session.Check [ question.Guard ], question.IsSatisfiable with
+        match session.CheckWith question.Text, question.IsSatisfiable with
         | Sat, true
         | Unsat, false -> None
-        | Unknown reason, _ -> Some $"the final check has no answer to {question.Guard}: {reason}"
-        | _ -> Some $"the final check contradicts the search at {question.Guard}")
+        | Unknown reason, _ -> Some $"the final check has no answer to \"{question.Title}\": {reason}"
+        | _ -> Some $"the final check contradicts the search at \"{question.Title}\"")

@@ -139,7 +139,11 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
         | TooLarge when duty.Step.Name.IsSome ->
             askWith
                 (if isGoal then most else efforts[level].Rounds)
-                (supply.Resources(duty.Step.Name.Value, efforts[level].HighestCost))
+                (supply.Resources(duty.Step.Name.Value, efforts[level].HighestCost)
+                 @ (if isGoal then
+                        [ Guessed(Structures.Guessing.Matches, 2); Extensionality ]
+                    else
+                        []))
         | reply -> reply
 
     let perform (session: Session) (isGoal: bool) (candidate: Candidate) (duty: Duty) : unit =

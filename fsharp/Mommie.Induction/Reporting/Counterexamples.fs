@@ -56,9 +56,27 @@ let private observed (duty: Duty) : Term list =
 
     List.map snd duty.Names @ bound @ updated
 
+/// Instantiates whatever a model still violates, at any depth, so that no state is shown that contradicts a hypothesis.
+let private exhaustive (resources: Resource<Candidate> list) : Resource<Candidate> list =
+    [
+        for guessing in [ Guessing.Matches; Guessing.Ranges ] do
+            Guessed(guessing, 1_000)
+
+            yield!
+                resources
+                |> List.filter _.IsHypotheses
+                |> List.distinctBy LanguagePrimitives.PhysicalHash
+        Extensionality
+    ]
+
 /// A model with the fewest principals, up to a limit.
-let private smallestModel (session: Session) (duty: Duty) (resources: Resource<Candidate> list) : Model option =
+let private smallestModel
+    (session: Session)
+    (duty: Duty)
+    (assumed: Candidate list, resources: Resource<Candidate> list)
+    : Model option =
     let program = session.Problem.System.Program
+    let formula = duty.FormulaWith(observed duty @ (assumed |> List.map _.Formula))
 
     let total =
         [
@@ -72,7 +90,8 @@ let private smallestModel (session: Session) (duty: Duty) (resources: Resource<C
         match
             ask
                 session
-                { question (conj [ duty.Formula; limit ]) (resources @ wishes) with
+                { question (conj [ formula; limit ]) (resources @ wishes) with
+                    Assumed = assumed
                     Observed = observed duty
                 }
         with
@@ -80,16 +99,14 @@ let private smallestModel (session: Session) (duty: Duty) (resources: Resource<C
         | _ -> None
 
     attempt yes []
-    |> Option.map (fun any ->
-        let limits =
-            [ for size in 0..largestInstance -> atMost total (number (int64 size)) ]
-            @ [ yes ]
-
-        limits
+    |> Option.bind (fun _ ->
+        [ for size in 0..largestInstance -> atMost total (number (int64 size)) ]
+        @ [ yes ]
         |> List.tryPick (fun limit ->
             attempt limit []
-            |> Option.map (fun small -> defaultArg (attempt limit [ Preferences(simplifications program) ]) small))
-        |> Option.defaultValue any)
+            |> Option.bind (fun _ ->
+                attempt limit (Preferences(simplifications program) :: exhaustive resources)
+                |> Option.orElseWith (fun () -> attempt limit (exhaustive resources)))))
 
 /// Names the values of one model: `r1`, `r2` for the members of R, and `value1` for those of TYPE Value.
 [<Sealed>]
@@ -312,6 +329,7 @@ let private describe
             || meaning.IsAuxiliary
             || meaning.IsUnknown
             || meaning.IsQuorumSizesArePositive
+            || meaning.IsRestoresFaithfully
             || meaning.IsRoleIndex
             || meaning.IsText
         )
@@ -364,8 +382,8 @@ let find
     (session: Session)
     (claim: string)
     (duty: Duty)
-    (resources: Resource<Candidate> list)
+    (assumed: Candidate list, resources: Resource<Candidate> list)
     (suggest: (Term -> bool) -> Suggestion list)
     : Counterexample option =
-    smallestModel session duty resources
+    smallestModel session duty (assumed, resources)
     |> Option.map (describe session claim duty suggest)

@@ -1,6 +1,6 @@
 /// Writes terms as MOMMIE expressions.
 ///
-/// Three things have no MOMMIE form: FIRED and STARTED, a verifier in PUBLISHED, and a name that ranges over a whole type.
+/// Three things have no MOMMIE form: FIRED, STARTED, and a name that ranges over a whole type.
 module internal Mommie.Induction.Notation
 
 open Mommie.Core.Model.Tree
@@ -167,6 +167,18 @@ and private application (style: Style) (symbol: Symbol) (arguments: Phrase list)
     | Meaning.Constant name, _ -> atom name
     | Meaning.Pure name, _ -> call name arguments
     | Meaning.Text literal, _ -> atom $"\"{literal}\""
+    | Meaning.Variable(SharedRole, name), [] -> atom name
+    | Meaning.Variable(SharedRole, name), [ item ] when Background.isSetVariable style.Program SharedRole name ->
+        isIn item (atom name)
+    | Meaning.Variable(SharedRole, name), [ key ] -> index (atom name) key
+    | Meaning.Keys(SharedRole, name), [ key ] -> isIn key (call "DOMAIN" [ atom name ])
+    | Meaning.Count(_, name), [] -> call "LEN" [ atom name ]
+    | Meaning.Count(_, name), [ node ] -> call "LEN" [ field node name ]
+    | Meaning.ResultOf name, _ -> call name arguments
+    | Meaning.HistoryAfter name, history :: rest when symbol.Parameters.Head = Vocabulary.historySort ->
+        call "NEXT" [ history; call name rest ]
+    | Meaning.HistoryAfter name, _ -> call name arguments
+    | Meaning.EmptyHistory, _ -> atom Mommie.Core.Model.Proofs.NoHistory
     | Meaning.Variable(_, name), [ node ] -> field node name
     | Meaning.Variable(role, name), [ node; item ] when Background.isSetVariable style.Program role name ->
         isIn item (field node name)

@@ -17,7 +17,21 @@ let undecided (obstacle: Obstacle) : Verdict =
             Obstacle = obstacle
             Counterexample = None
             Approximations = []
+            Open = []
         }
+
+/// The premises among `used` in the order of the program, and the standing assumptions.
+let needsOf (problem: Problem) (claim: Claim) (used: Premise list) : Premise list =
+    let program = problem.System.Program
+
+    (problem.System.Axioms
+     |> List.choose _.Premise
+     |> List.filter (fun premise -> used |> List.exists (fun other -> other.Text = premise.Text)))
+    @ IntegerLimits.premisesOf program claim
+    @ [
+        if List.exists Mommie.Core.Model.Restarts.allowsDuplicates program.Models then
+            { Text = "no duplicates"; Span = None }
+    ]
 
 let templateOf (candidate: Candidate) : string =
     match candidate.Origin with
@@ -25,23 +39,8 @@ let templateOf (candidate: Candidate) : string =
     | Origin.Searched _ -> "search"
     | Origin.Stored template -> template
     | Origin.Written _
+    | Origin.Loop _
     | Origin.NoErrors -> ""
-
-/// Applies the work to every item, on all sessions.
-let private mapOn (sessions: Session list) (work: Session -> 'a -> 'b) (items: 'a list) : 'b list =
-    let queue = ConcurrentQueue(List.indexed items)
-    let results = Array.zeroCreate<'b> items.Length
-
-    let rec drain (session: Session) : unit =
-        match queue.TryDequeue() with
-        | true, (index, item) ->
-            session.Problem.Stop.ThrowIfCancellationRequested()
-            results[index] <- work session item
-            drain session
-        | _ -> ()
-
-    onEach sessions drain
-    List.ofArray results
 
 /// `consistency` is the section that shows that the premises can hold.
 [<Sealed>]
@@ -140,15 +139,8 @@ type Reporter
             Verdict.Proved
                 {
                     Lemmas = parts |> List.filter (fst >> _.Origin.IsNoErrors >> not) |> List.map lemmaOf
-                    Needs =
-                        (problem.System.Axioms
-                         |> List.choose _.Premise
-                         |> List.filter (fun premise -> List.contains premise needs))
-                        @ IntegerLimits.premisesOf program claim
-                        @ [
-                            if List.exists Mommie.Core.Model.Restarts.allowsDuplicates program.Models then
-                                { Text = "no duplicates"; Span = None }
-                        ]
+                    Needs = needsOf problem claim needs
+                    Parts = []
                     Script = script
                     ImpossibleSteps = impossibleSteps.Value
                 }
@@ -196,7 +188,7 @@ type Reporter
             sessions.Head
             (nameOf goal)
             duty
-            (Scheduler.resourcesFor duty (deepening (Scheduler.itself goal :: supply.Existing select)))
+            ([], Scheduler.resourcesFor duty (deepening (Scheduler.itself goal :: supply.Existing select)))
             (suggestions others)
         |> Option.map (fun found -> duty, found)
 
@@ -230,6 +222,7 @@ type Reporter
                     |> Seq.collect _.Approximations
                     |> Seq.distinctBy (fun found -> found.Construct, found.Span.StartLine, found.Span.StartColumn)
                     |> List.ofSeq
+                Open = []
             }
 
     /// Raises OperationCanceledException when the problem is stopped.

@@ -85,6 +85,9 @@ type Entry(node: Node, generation: int, shape: (Term * Term list) option) =
 [<Sealed>]
 type Grounder(program: Program, prefix: string, emit: Node -> unit) =
     let entries = Dictionary<Term, Entry>()
+
+    /// When each numeral first occurred. Only matching counts a numeral as young.
+    let numerals = Dictionary<Term, int>()
     let shapes = Dictionary<Term, string>()
     let mutable names = 0
 
@@ -165,6 +168,9 @@ type Grounder(program: Program, prefix: string, emit: Node -> unit) =
         | Op.Apply _ when term.Sort.IsPrincipal && term.ReadsState -> this.Generation
         | Op.Add
         | Op.Choice _ -> this.Generation
+        | Op.Number _ ->
+            numerals[term] <- this.Generation
+            0
         | _ -> this.GenerationOf term
 
     member this.EntryOf(term: Term) : Entry =
@@ -211,6 +217,22 @@ type Grounder(program: Program, prefix: string, emit: Node -> unit) =
         if formula <> yes then
             emit (this.EntryOf formula).Node
             this.SkolemisePositive formula
+
+    /// The same for a solution of `k + c = t`, which is as young as `t`. Otherwise a recurrence would unroll without end.
+    member this.GenerationOfSolution(term: Term) : int =
+        let offsets =
+            if term.Op.IsAdd || term.Op.IsNumber then
+                [ 0L; 1L; -1L; 2L; -2L ]
+            else
+                []
+
+        let nearest =
+            offsets
+            |> List.map (fun offset -> Formulas.plus offset term)
+            |> List.tryFind entries.ContainsKey
+            |> Option.defaultValue term
+
+        numerals.GetValueOrDefault(nearest, this.GenerationOf nearest)
 
     /// The generation of a term, which need not have been asserted.
     member this.GenerationOf(term: Term) : int =

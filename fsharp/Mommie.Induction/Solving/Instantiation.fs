@@ -32,7 +32,11 @@ type Resource<'h> =
     | Hypotheses of most: int * (Model -> 'h seq)
     /// instances of what has been assumed, for terms up to this generation; it also limits the resources after it
     | Depth of int
+    /// as `Depth`, with another source of terms
+    | Guessed of Guessing * depth: int
     | AllCountingFacts
+    /// stored collections that differ have a witness
+    | Extensionality
     /// formulas that a model should satisfy if it can
     | Preferences of (Model -> Term list)
 
@@ -45,6 +49,10 @@ type Question<'h> =
         Preferred: Term list
         /// closed terms that a model should give values to
         Observed: Term list
+        /// hypotheses that are assumed from the start
+        Assumed: 'h list
+        /// for the names of auxiliary symbols; by default, the number of the query
+        Prefix: string option
         /// in the order in which they are tried
         Resources: Resource<'h> list
     }
@@ -64,6 +72,8 @@ let question (formula: Term) (resources: Resource<'h> list) : Question<'h> =
         Rounds = 400
         Preferred = []
         Observed = []
+        Assumed = []
+        Prefix = None
         Resources = resources
     }
 
@@ -93,6 +103,36 @@ let minimise (solver: IIncremental) (always: Node list) (switches: ('a * Node) l
 
     reduce [] (List.rev (inCore switches))
 
+let rec private hasCollection (program: Mommie.Core.Model.Tree.Program) (sort: Sort) : bool =
+    match sort with
+    | Sort.Set _
+    | Sort.Seq _
+    | Sort.Map _ -> true
+    // A recursive record contains itself in an OPTION or a collection.
+    | Sort.Record _
+    | Sort.Tuple _ ->
+        (Vocabulary.constructorsOf program sort).Head.Fields
+        |> List.exists (snd >> hasCollection program)
+    | _ -> false
+
+/// What makes two values equal, if they are or contain stored collections. Values outside a domain are not compared.
+let private sameContents (program: Mommie.Core.Model.Tree.Program) (a: Term) (b: Term) : Term option =
+    if not (hasCollection program a.Sort) then
+        None
+    elif a.Sort.IsRecord || a.Sort.IsTuple then
+        Some(conj (List.map2 equal (Vocabulary.components program a) (Vocabulary.components program b)))
+    else
+        Some(Values.sameValue (Values.unfold (Values.Scalar a)) (Values.unfold (Values.Scalar b)))
+
+/// Why a question has no proof, beyond its reply.
+type Statistics<'h> =
+    {
+        /// the last model violates instances that are deeper than the limit
+        IsCut: bool
+        /// the hypotheses with their numbers of instances, the most first
+        Busiest: Lazy<('h * int) list>
+    }
+
 [<Sealed>]
 type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session, question: Question<'h>) =
     let problem = session.Problem
@@ -104,7 +144,7 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
         solver.Assert node
 
     let grounder =
-        Grounding.Grounder(problem.System.Program, $"q{problem.NextQuery()}.", emit)
+        Grounding.Grounder(problem.System.Program, defaultArg question.Prefix $"q{problem.NextQuery()}.", emit)
 
     let roots = ResizeArray<Term>()
     let instances = ResizeArray<Instance>()
@@ -115,6 +155,12 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
     let preferred = HashSet<Term>()
     let mutable switches = 0
     let mutable depth = 0
+    let mutable guessing = Guessing.Elements
+    let mutable isCut = false
+
+    /// The candidates for instances in the current model, by generation.
+    let candidates =
+        Dictionary<Term * Guessing, (int * Term[]) list>(HashIdentity.Structural)
 
     let switched (formula: Term) : Node =
         switches <- switches + 1
@@ -141,7 +187,15 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
     let generationAfter (terms: Term seq) : int =
         1
         + (terms
-           |> Seq.fold (fun highest term -> max highest (grounder.GenerationOf term)) 0)
+           |> Seq.fold
+               (fun highest term ->
+                   max
+                       highest
+                       (if guessing.IsMatches then
+                            grounder.GenerationOfSolution term
+                        else
+                            grounder.GenerationOf term))
+               0)
 
     /// The new instances of a false existential formula that the structure violates.
     let violations (structure: Structure) (universal: Term) : (int * Instance) list =
@@ -153,10 +207,13 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
                 Formula = implies (substitute bindings universal.Arguments[0]) universal
             }
 
-        session.Witnesses(universal, structure, 25 * instancesPerUniversal)
-        |> List.map (fun witness -> generationAfter (Array.append [| universal |] witness.Terms), witness.Terms)
-        |> List.filter (fun (generation, _) -> generation <= depth + 1)
-        |> List.sortBy fst
+        let find () : (int * Term[]) list =
+            session.Witnesses(universal, structure, 25 * instancesPerUniversal, guessing)
+            |> List.map (fun witness -> generationAfter (Array.append [| universal |] witness.Terms), witness.Terms)
+            |> List.sortBy fst
+
+        cached candidates find (universal, guessing)
+        |> List.takeWhile (fun (generation, _) -> generation <= depth + 1)
         |> Seq.map (fun (generation, terms) -> generation, instanceAt terms)
         |> Seq.filter (snd >> isNew)
         |> Seq.truncate instancesPerUniversal
@@ -184,6 +241,19 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
         let sets = List.ofSeq (Seq.map bounded model.Quorums)
         Counting.violatedFacts effort depth sets [| for row in principals -> row.Terms[0] |] isNew
 
+    let extensionality (model: Model) : (int * Instance) list =
+        [
+            for equation in model.Differences do
+                for same in
+                    Option.toList (sameContents problem.System.Program equation.Arguments[0] equation.Arguments[1]) ->
+                    generationAfter [ equation ],
+                    {
+                        Triggers = [ equation ]
+                        Formula = implies same equation
+                    }
+        ]
+        |> List.filter (snd >> isNew)
+
     let addAll (found: (int * Instance) list) : bool =
         List.iter addInstance found
         not found.IsEmpty
@@ -196,7 +266,7 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
         let found = List.collect (violations structure) universals
 
         let isFalse (negation: Term) : bool =
-            not (session.Witnesses(negation, structure, 1)).IsEmpty
+            not (session.Witnesses(negation, structure, 1, guessing)).IsEmpty
 
         if found.IsEmpty && not (List.exists isFalse others) then
             None
@@ -222,16 +292,21 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
 
     /// Adds something that excludes the model, if anything does.
     let refine (model: Model) : bool =
-        let draw (resource: Resource<'h>) : bool =
+        let rec draw (resource: Resource<'h>) : bool =
             match resource with
             | Hypotheses(most, candidates) -> assumeViolated model.Structure most (candidates model)
-            | Depth limit ->
+            | Depth limit -> draw (Guessed(Guessing.Elements, limit))
+            | Extensionality -> addAll (extensionality model)
+            | Guessed(source, limit) ->
                 depth <- limit
+                guessing <- source
 
                 addAll (List.ofSeq model.Universals |> List.collect (violations model.Structure))
                 || addAll (countingFacts Counting.Effort.Common model)
             | AllCountingFacts -> addAll (countingFacts Counting.Effort.Full model)
             | Preferences wishes -> prefer (wishes model)
+
+        candidates.Clear()
 
         for formula in model.Unwitnessed do
             grounder.Generation <- grounder.GenerationOf formula
@@ -259,7 +334,10 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
         problem.Stop.ThrowIfCancellationRequested()
         let given = [ for _, switch in premises -> switch ]
 
-        match solver.Check(given @ [ for _, switch in hypotheses -> switch ] @ List.ofSeq preferences) with
+        let answer =
+            solver.Check(given @ [ for _, switch in hypotheses -> switch ] @ List.ofSeq preferences)
+
+        match answer with
         | Unknown _ -> TooLarge
         | Unsat when dropFailedPreferences () -> run round
         | Unsat ->
@@ -279,13 +357,62 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
             ->
             TooLarge
         | Sat ->
-            let model = Model(problem.Universe, grounder, solver)
+            let model =
+                Model(
+                    problem.Universe,
+                    grounder,
+                    solver,
+                    List.exists (fun (r: Resource<'h>) -> r.IsGuessed) question.Resources
+                )
+
             model.Justify(roots, instances)
 
-            if refine model then
+            let isRefined = refine model
+
+            if isRefined then
                 run (round + 1)
             else
+                let deepest =
+                    question.Resources
+                    |> List.fold
+                        (fun most r ->
+                            match r with
+                            | Depth d
+                            | Guessed(_, d) -> max most d
+                            | _ -> most)
+                        0
+
+                isCut <-
+                    candidates.Values
+                    |> Seq.exists (List.exists (fun (generation, _) -> generation > deepest + 1))
+
                 Satisfied(model, proof (List.ofSeq hypotheses))
+
+    /// An instance belongs to the hypothesis whose quantifier it instantiates, directly or through other instances.
+    let busiest () : ('h * int) list =
+        let owners = Dictionary<Term, 'h>()
+
+        let own (hypothesis: 'h) (formula: Term) : unit =
+            for part in subterms formula |> List.filter (fun t -> t.Op.IsExists && t.Free.IsEmpty) do
+                owners.TryAdd(part, hypothesis) |> ignore
+
+        hypotheses
+        |> Seq.iter (fun (hypothesis, _) -> own hypothesis hypothesis.Formula)
+
+        [
+            for instance in instances do
+                if owners.ContainsKey instance.Triggers.Head then
+                    own owners[instance.Triggers.Head] instance.Formula
+                    owners[instance.Triggers.Head]
+        ]
+        |> List.countBy id
+        |> List.sortByDescending snd
+
+    member _.Statistics: Statistics<'h> =
+        {
+            IsCut = isCut
+            Busiest = lazy (busiest ())
+        }
 
     member _.Run() : Reply<'h> =
         for axiom in problem.System.Axioms do
@@ -296,6 +423,11 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
             | None -> grounder.Assert axiom.Formula
 
         grounder.Assert question.Formula
+
+        for hypothesis in question.Assumed do
+            hypotheses.Add((hypothesis, switched hypothesis.Formula))
+            roots.Add hypothesis.Formula
+
         roots.AddRange(question.Formula :: question.Observed)
         roots |> Seq.iter (grounder.EntryOf >> ignore)
         prefer question.Preferred |> ignore
@@ -315,9 +447,14 @@ let deepeningTo (last: int) (resources: Resource<'h> list) : Resource<'h> list =
 let deepening (resources: Resource<'h> list) : Resource<'h> list = deepeningTo 4 resources
 
 /// Raises OperationCanceledException when the problem is stopped.
-let ask (session: Session) (question: Question<'h>) : Reply<'h> =
+let askInDetail (session: Session) (question: Question<'h>) : Reply<'h> * Statistics<'h> =
     try
-        Search(session, question).Run()
+        let search = Search(session, question)
+        let reply = search.Run()
+        reply, search.Statistics
     with SolverException reason ->
         session.Discard()
-        SolverError reason
+        SolverError reason, { IsCut = false; Busiest = lazy [] }
+
+/// The reply alone.
+let ask (session: Session) (question: Question<'h>) : Reply<'h> = fst (askInDetail session question)

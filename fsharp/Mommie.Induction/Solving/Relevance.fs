@@ -15,7 +15,7 @@ type Instance = { Triggers: Term list; Formula: Term }
 
 /// The relevant part of one model. It must be complete before the next assertion.
 [<Sealed>]
-type Model(universe: Universe, grounder: Grounder, solver: IIncremental) =
+type Model(universe: Universe, grounder: Grounder, solver: IIncremental, keepsOccurrences: bool) =
     let structure = Structure(fun _ _ -> ValueNone)
     let values = Dictionary<Term, int64>()
     let relevant = HashSet<Term>()
@@ -23,6 +23,7 @@ type Model(universe: Universe, grounder: Grounder, solver: IIncremental) =
     let unwitnessed = ResizeArray<Term>()
     let quorums = ResizeArray<Term * bool * int64>()
     let atoms = ResizeArray<Term>()
+    let differences = ResizeArray<Term>()
 
     let rec encode (value: ModelValue) : int64 =
         match value with
@@ -103,6 +104,9 @@ type Model(universe: Universe, grounder: Grounder, solver: IIncremental) =
             | Op.Exists _ -> justifyExists term
             | Op.AtLeast _
             | Op.Choice _ -> justifyShape term
+            | Op.Equal when not (holds term) ->
+                differences.Add term
+                Array.iter justify term.Arguments
             | _ -> Array.iter justify term.Arguments
 
     /// Prefers the operand that adds least to the structure.
@@ -123,6 +127,9 @@ type Model(universe: Universe, grounder: Grounder, solver: IIncremental) =
 
     and justifyApplication (symbol: Symbol) (term: Term) : unit =
         Array.iter justify term.Arguments
+
+        if keepsOccurrences && term.Arguments.Length > 0 then
+            record (occurrenceOf symbol) term.Arguments 1L
 
         if not term.Sort.IsBool || holds term || symbol.Meaning.IsUnknown then
             record symbol term.Arguments (valueOf term)
@@ -169,6 +176,8 @@ type Model(universe: Universe, grounder: Grounder, solver: IIncremental) =
     member _.Unwitnessed: IReadOnlyList<Term> = unwitnessed
     /// with their truth values and sizes
     member _.Quorums: IReadOnlyList<Term * bool * int64> = quorums
+    /// equations that are false
+    member _.Differences: IReadOnlyList<Term> = differences
     /// the applications in the structure's tables
     member _.Applications: IReadOnlyList<Term> = atoms
 

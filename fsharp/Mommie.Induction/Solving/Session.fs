@@ -24,13 +24,15 @@ type Problem(solver: Solver.ISolver, system: TransitionSystem, stop: Cancellatio
     member val Universe: Universe = Universe()
     /// set when the time is up or the user interrupts
     member val Stop: CancellationToken = stop with get, set
+    /// for the solver's random choices
+    member val Seed: uint32 = 0u with get, set
     member _.Queries: int = queries.Value
     member _.NextQuery() : int = Interlocked.Increment &queries.contents
 
     member this.Compiler(isPartial: bool) : Compiler =
         Compiler(system.Program, this.Universe, isPartial)
 
-let private cached (table: Dictionary<Term, 'a>) (make: unit -> 'a) (key: Term) : 'a =
+let cached (table: Dictionary<'key, 'a>) (make: unit -> 'a) (key: 'key) : 'a =
     match table.TryGetValue key with
     | true, known -> known
     | _ ->
@@ -42,7 +44,7 @@ let private cached (table: Dictionary<Term, 'a>) (make: unit -> 'a) (key: Term) 
 [<Sealed>]
 type Session(problem: Problem) =
     let queriesPerSolver = 100
-    let searches = Dictionary<Term, Query>()
+    let searches = Dictionary<Term * Guessing, Query>(HashIdentity.Structural)
     let probes = Dictionary<Term, Probe * Term list>()
     let mutable solver: IIncremental option = None
     let mutable uses = 0
@@ -66,20 +68,24 @@ type Session(problem: Problem) =
 
         match solver with
         | Some running -> running.Reset()
-        | None -> solver <- Some(Incremental.start problem.Solver problem.Signature Solver.defaultLimit)
+        | None -> solver <- Some(Incremental.start problem.Solver problem.Signature Solver.defaultLimit problem.Seed)
 
         solver.Value
 
     /// The assignments in a partial structure that may satisfy a closed formula's outermost existential quantifier.
-    member _.Witnesses(formula: Term, structure: Structure, most: int) : Assignment list =
+    member _.Witnesses(formula: Term, structure: Structure, most: int, guessing: Guessing) : Assignment list =
         let body =
             if formula.Op.IsExists then
                 formula.Arguments[0]
             else
                 formula
 
-        (cached searches (fun () -> Query(problem.Compiler true, boundBy formula.Op, body)) formula)
-            .Solutions(structure, most)
+        let compile () : Query =
+            let compiler = problem.Compiler true
+            compiler.Guessing <- guessing
+            Query(compiler, boundBy formula.Op, body)
+
+        (cached searches compile (formula, guessing)).Solutions(structure, most)
 
     /// A test for the members of a ground quorum, and the conjuncts of membership.
     member _.Membership(quorum: Term) : Probe * Term list =
@@ -112,3 +118,19 @@ let onEach (sessions: Session list) (work: Session -> unit) : unit =
     threads |> List.iter _.Start()
     threads |> List.iter _.Join()
     errors |> Seq.iter _.Throw()
+
+/// Applies the work to every item, on all sessions.
+let mapOn (sessions: Session list) (work: Session -> 'a -> 'b) (items: 'a list) : 'b list =
+    let queue = Collections.Concurrent.ConcurrentQueue(List.indexed items)
+    let results = Array.zeroCreate<'b> items.Length
+
+    let rec drain (session: Session) : unit =
+        match queue.TryDequeue() with
+        | true, (index, item) ->
+            session.Problem.Stop.ThrowIfCancellationRequested()
+            results[index] <- work session item
+            drain session
+        | _ -> ()
+
+    onEach sessions drain
+    List.ofArray results

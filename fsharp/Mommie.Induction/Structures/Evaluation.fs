@@ -18,6 +18,9 @@ type Frame(size: int) =
     /// set when a result rests on a value that the structure lacks
     member val Missed: bool = false with get, set
 
+/// How many integers of a range `Guessing.Ranges` tries.
+let private longestRange: int64 = 12L
+
 type private Scope = (Var * int) list
 type private Test = Frame -> bool
 
@@ -96,6 +99,9 @@ type Compiler(program: Program, universe: Universe, isPartial: bool) =
         | _ -> fun frame _ _ -> missed frame
 
     member _.Size: int = size
+
+    /// For the plans that are compiled from now on.
+    member val Guessing: Guessing = Guessing.Elements with get, set
 
     /// Gives slots to variables, in order.
     member _.Declare(vars: Var list) : (Var * int) list = declare vars []
@@ -214,7 +220,7 @@ type Compiler(program: Program, universe: Universe, isPartial: bool) =
         | ([], []), _, None -> fun _ -> true
         | ([], []), [], Some found -> found
         | ([], []), var :: _, _ -> this.Move(scope, unbound, [], visit, Joins.Enumerate var)
-        | (later, []), _, _ -> this.Move(scope, unbound, later, visit, Joins.next isPartial unbound later)
+        | (later, []), _, _ -> this.Move(scope, unbound, later, visit, Joins.next isPartial this.Guessing unbound later)
         | (later, ready), _, _ ->
             let holds =
                 this.Test(scope, Term(Op.And, ready |> List.sortBy _.HasBinder |> Array.ofList, Sort.Bool))
@@ -236,6 +242,17 @@ type Compiler(program: Program, universe: Universe, isPartial: bool) =
         | Joins.Branch cases ->
             let plans = [| for case in cases -> this.Plan(scope, unbound, case, visit) |]
             fun frame -> plans |> Array.exists (fun plan -> plan frame)
+        | Joins.AnyOf moves ->
+            let plans = [| for other in moves -> this.Move(scope, unbound, all, visit, other) |]
+            fun frame -> plans |> Array.exists (fun plan -> plan frame)
+        | Joins.Count(var, from) ->
+            let offsets =
+                [|
+                    for offset in 0L .. longestRange - 1L ->
+                        this.Move(scope, unbound, all, visit, Joins.Assign(var, plus offset from, all))
+                |]
+
+            fun frame -> offsets |> Array.exists (fun plan -> plan frame)
         | Joins.Scan(table, arguments, rest) -> this.Scan(scope, unbound, table, arguments, rest, visit)
         | Joins.Enumerate var ->
             let rest = this.Plan(scope, List.except [ var ] unbound, all, visit)

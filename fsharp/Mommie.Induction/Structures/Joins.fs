@@ -14,7 +14,10 @@ type Move =
     /// each row of a table; an argument that is None matches anything
     | Scan of table: obj * arguments: Term option list * rest: Term list
     | Branch of Term list list
+    | AnyOf of Move list
     | Enumerate of Var
+    /// the integers from a term upwards
+    | Count of Var * from: Term
 
 let private without (conjunct: Term) (all: Term list) : Term list =
     all |> List.filter (fun other -> not (obj.ReferenceEquals(other, conjunct)))
@@ -104,8 +107,76 @@ let private mentioned (unbound: Var list) (all: Term list) (quorum: Term) : Move
     |> List.tryFind (snd >> List.exists Option.isSome)
     |> Option.map (fun (symbol, arguments) -> Scan(Mention symbol, arguments, all))
 
+/// Scans that bind the variable by matching an application. An argument that cannot be solved for it matches anything.
+let private matches (unbound: Var list) (all: Term list) (var: Var) : Move option =
+    let rec isSolvable (argument: Term) : bool =
+        match argument.Op with
+        | Op.Variable _ -> true
+        | Op.Construct _ ->
+            argument.Arguments
+            |> Array.forall (fun part -> not (mentions unbound part) || isSolvable part)
+        | Op.Add ->
+            not (mentions (List.except [ var ] unbound) argument)
+            && (Linear.solve var argument (number 0L)).IsSome
+        | _ -> false
+
+    let outer = all |> List.collect _.Free
+
+    let pattern (argument: Term) : Term option =
+        Some argument
+        |> Option.filter (fun term ->
+            term.Free |> List.forall (fun free -> List.contains free outer)
+            && (not (mentions unbound term) || isSolvable term))
+
+    let scans =
+        [
+            for term in List.collect subterms all do
+                match term.Op with
+                | Op.Apply symbol when mentions [ var ] term && not symbol.Meaning.IsRole ->
+                    let arguments = List.map pattern (List.ofArray term.Arguments)
+
+                    if List.exists (Option.exists (mentions [ var ])) arguments then
+                        occurrenceOf symbol, arguments
+                | _ -> ()
+        ]
+        |> List.distinct
+
+    if scans.IsEmpty then
+        None
+    else
+        Some(AnyOf [ for table, arguments in scans -> Scan(table, arguments, all) ])
+
+let private lowerBound (unbound: Var list) (var: Var) (conjunct: Term) : Move option =
+    let from (offset: int64) (bound: Term) (side: Term) : Move option =
+        if side = variable var && not (mentions unbound bound) then
+            Some(Count(var, plus offset bound))
+        else
+            None
+
+    match conjunct.Op, conjunct.Arguments with
+    | Op.LessOrEqual, [| bound; side |] -> from 0L bound side
+    | Op.Not, [| inner |] when inner.Op.IsLessOrEqual -> from 1L inner.Arguments[1] inner.Arguments[0]
+    | _ -> None
+
+let private guess (guessing: Guessing) (unbound: Var list) (all: Term list) : Move =
+    let vars =
+        all
+        |> List.collect _.Free
+        |> List.filter (fun var -> List.contains var unbound)
+        |> List.distinct
+
+    match guessing with
+    | Guessing.Elements -> None
+    | Guessing.Matches -> List.tryPick (matches unbound all) vars
+    | Guessing.Ranges ->
+        vars
+        |> List.tryPick (fun var ->
+            List.tryPick (lowerBound unbound var) all
+            |> Option.map (fun count -> AnyOf [ Enumerate var; count ]))
+    |> Option.defaultValue (Enumerate vars.Head)
+
 /// Every conjunct mentions an unbound variable.
-let next (isPartial: bool) (unbound: Var list) (all: Term list) : Move =
+let next (isPartial: bool) (guessing: Guessing) (unbound: Var list) (all: Term list) : Move =
     let opened () : Move option =
         all
         |> List.tryFind _.Op.IsExists
@@ -129,4 +200,4 @@ let next (isPartial: bool) (unbound: Var list) (all: Term list) : Move =
     |> Option.orElseWith opened
     |> Option.orElseWith branched
     |> Option.orElseWith guessed
-    |> Option.defaultWith (fun () -> Enumerate(all.Head.Free |> List.find (fun var -> List.contains var unbound)))
+    |> Option.defaultWith (fun () -> guess guessing unbound all)

@@ -55,6 +55,28 @@ type Row(arguments: int64[], result: int64, terms: Term[]) =
 /// The key of the table that has the statements of a model, and those that its quorums are about.
 type Mention = Mention of Symbol
 
+/// The key of the table that has the arguments of every application in a model, false atoms included. The keys and the values of
+/// one collection share it.
+type Occurrence = Occurrence of string
+
+let occurrenceOf (symbol: Symbol) : Occurrence =
+    match symbol.Meaning with
+    | Meaning.Variable(role, name)
+    | Meaning.Keys(role, name) -> Occurrence $"{role}.{name}"
+    | Meaning.Contains
+    | Meaning.Lookup -> Occurrence(sortName symbol.Parameters.Head)
+    | _ -> Occurrence symbol.Name
+
+/// Where the values come from for a variable that no true atom or equation binds.
+[<RequireQualifiedAccess>]
+type Guessing =
+    /// every value of its sort that the structure has
+    | Elements
+    /// the applications in the model that the formula's own can be made equal to
+    | Matches
+    /// the first integers from its lower bound
+    | Ranges
+
 /// A relation holds only of the tuples in its table.
 [<Sealed>]
 type Structure(computed: Symbol -> int64[] -> int64 voption) =

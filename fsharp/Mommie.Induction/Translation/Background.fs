@@ -71,6 +71,8 @@ let private consequences (program: Program) (symbol: Symbol) (arguments: Term li
                 coveredBy program FaultKind.Crash principal
                 neg (isByzantine program TPrincipal principal)
             ]
+    | (Meaning.Variable(SharedRole, _) | Meaning.Keys(SharedRole, _)), [ item ] ->
+        wellTyped program symbol.Types.Head item
     | (Meaning.Variable(role, _) | Meaning.Keys(role, _) | Meaning.Fired(role, _)), node :: _ ->
         conj [ runsNode program role node; typedRest () ]
     | Meaning.Published record, issuer :: _ ->
@@ -82,13 +84,41 @@ let private consequences (program: Program) (symbol: Symbol) (arguments: Term li
     | Meaning.Addressed record, issuer :: _ :: fields -> apply (publishedSymbol program record) (issuer :: fields)
     | _ -> yes
 
+let private typeOf (program: Program) (role: string) (name: string) : Type =
+    (variablesOf program role |> List.find (fun declared -> declared.Name = name)).Type
+
 /// Whether a variable's symbol is the relation of a SET, as opposed to a function with Boolean values.
-let isSetVariable (program: Program) (role: string) (name: string) : bool =
-    program.Nodes
-    |> List.exists (fun node ->
-        node.Role = role
-        && node.Variables
-           |> List.exists (fun declared -> declared.Name = name && declared.Type.IsTSet))
+let isSetVariable (program: Program) (role: string) (name: string) : bool = (typeOf program role name).IsTSet
+
+/// Where the symbol of a variable that is not a SET has a value that the variable's type describes.
+let private isDefinedAt (program: Program) (role: string, name: string) (arguments: Term list) : Term =
+    let owner = List.truncate (ownerOf role ()).Length arguments
+    let isOwner = conj (List.map (runsNode program role) owner)
+
+    match typeOf program role name with
+    | TMap(key, _) -> apply (keysSymbol program role name key) arguments
+    | TSeq _ when isFlat program ->
+        conj
+            [
+                isOwner
+                within (number 0L) (apply (countSymbol program role name) owner) (List.last arguments)
+            ]
+    | _ -> isOwner
+
+/// Restoring what a READS without arguments has returned gives the history at which it was read.
+let private restoration (program: Program) (name: string) (history: Term) (saved: Term) : Term =
+    let reads = program.Externs |> List.find (fun declared -> declared.Name = name)
+
+    conj
+        [
+            for restores in program.Externs do
+                if
+                    reads.Kind.IsReads
+                    && restores.Kind.IsRestores
+                    && Some restores.Parameters.Head.Type = reads.Result
+                then
+                    implies restoresFaithfully (equal (historyAfter restores.Name [ saved ]) history)
+        ]
 
 let private applicationFacts (program: Program) (symbol: Symbol) (term: Term) : Term =
     let typedResult () : Term =
@@ -98,14 +128,14 @@ let private applicationFacts (program: Program) (symbol: Symbol) (term: Term) : 
     | Meaning.Constant _, _ -> typedResult ()
     | Meaning.Pure _, arguments ->
         implies (conj (List.map2 (wellTyped program) symbol.Types[.. arguments.Length - 1] arguments)) (typedResult ())
-    | Meaning.Variable(role, _), [ node ] -> implies (runsNode program role node) (typedResult ())
-    | Meaning.Variable(role, name), [ node; key ] when not (isSetVariable program role name) ->
-        implies (apply (keysSymbol program role name symbol.Types[1]) [ node; key ]) (typedResult ())
+    | Meaning.Variable(role, name), arguments when not (isSetVariable program role name) ->
+        implies (isDefinedAt program (role, name) arguments) (typedResult ())
+    | Meaning.ResultOf name, [ history ] -> restoration program name history term
     | Meaning.RoleAt role, [ index ] ->
         implies
             (within (number 0L) (roleSize role) index)
             (conj [ hasRole role term; equal (roleIndex role term) index ])
-    | Meaning.Length, _ -> atMost (number 0L) term
+    | (Meaning.Length | Meaning.Count _), _ -> atMost (number 0L) term
     | Meaning.Remainder, [ _; divisor ] -> implies (less (number 0L) divisor) (within (number 0L) divisor term)
     | _, arguments when symbol.Result.IsBool -> implies term (consequences program symbol arguments)
     | _ -> yes

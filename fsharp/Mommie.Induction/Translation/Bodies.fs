@@ -10,8 +10,7 @@ open Mommie.Induction.Formulas
 open Mommie.Induction.Vocabulary
 open Mommie.Induction.Values
 open Mommie.Induction.Context
-
-type private BinaryOp = Mommie.Core.Syntax.Tree.BinaryOp
+open Mommie.Induction.Loops
 
 /// Something that happens for each assignment to `Vars` that satisfies `Condition`.
 type Effect<'a> =
@@ -40,6 +39,8 @@ type private Position =
         Env: Env
         Node: Node
         Branch: Term list
+        /// the invariants of the enclosing loops at their current iterations, by label
+        Maintained: (string * Term) list
         /// variables whose writes are collected, and applied when their loop ends
         Deferred: Map<string, ResizeArray<Effect<Write>>>
         Publications: ResizeArray<Effect<Publication>>
@@ -58,52 +59,20 @@ let private entering (condition: Term) (at: Position) : Position =
         Branch = at.Branch @ [ condition ]
     }
 
+let private compact (env: Env) (hint: string) (value: Value) : Value =
+    match value with
+    | Scalar term -> Scalar(named env hint term)
+    | Elements(count, items) -> Elements(named env hint count, items)
+    | Members _
+    | Entries _ -> value
+
 let private withVariable (name: string) (value: Value) (at: Position) : Position =
     { at with
         Env =
             { at.Env with
-                Variables = at.Env.Variables.Add(name, value)
+                Variables = at.Env.Variables.Add(name, compact at.Env name value)
             }
     }
-
-/// `e` of `x <- x UNION e`.
-let private addedTo (name: string) (value: Expr) : Expr option =
-    match value.Node with
-    | Binary(BinaryOp.Union, { Node = Variable target }, added) when target = name -> Some added
-    | _ -> None
-
-let private writtenBy (statement: Statement) : string option =
-    match statement.Node with
-    | Assign(name, _)
-    | AssignAt(name, _, _) -> Some name
-    | _ -> None
-
-let private reads (node: Node) (name: string) (e: Expr) : bool =
-    (Reads.atNode node [ e ]).Contains(Reads.Source.Variable name)
-
-/// A loop's only write to the variable, and it reads the variable nowhere but in `x <- x UNION e`.
-let private isAccumulator (node: Node) (body: Statement list) (name: string) : bool =
-    let statements = List.ofSeq (Walk.statements body)
-    let expressions = ResizeArray<Expr>()
-
-    for statement in body do
-        Walk.statement
-            { Walk.nothing with
-                Expr = expressions.Add
-            }
-            statement
-
-    let direct =
-        expressions |> Seq.filter (fun e -> e.Node = Variable name) |> Seq.length
-
-    let isReadByCall =
-        expressions
-        |> Seq.exists (fun e -> e.Node.IsCallNodeFunction && reads node name e)
-
-    match statements |> List.filter (writtenBy >> (=) (Some name)) with
-    | [ { Node = Assign(_, value) } ] when (addedTo name value).IsSome -> direct = 1 && not isReadByCall
-    | [ _ ] -> direct = 0 && not isReadByCall
-    | _ -> false
 
 /// One of the values written. If they differ, it stands for the last.
 let private chosenWrite (env: Env) (written: Lambda) : Term =
@@ -183,22 +152,6 @@ let private publish (at: Position) (statement: Publish) : unit =
 
     at.Publications.Add(effectAt at publication)
 
-/// The checker reports a trigger's use of a retired statement as an error. What is retired is not part of the state
-/// here, so that is excluded only if no trigger of the node asks for the record, or the RETIRE never runs.
-let private retire (at: Position) (span: Span) (pattern: Pattern) : unit =
-    let isUsed =
-        at.Node.Transitions
-        |> List.collect _.When
-        |> List.exists (fun used -> used.Record = pattern.Record)
-
-    evaluatePattern at.Env pattern
-
-    if isUsed then
-        let isHarmless =
-            approximate at.Env span "whether a trigger needs what this retires" Sort.Bool
-
-        require at.Env span "a later trigger may use a retired statement" isHarmless
-
 let private assign (at: Position) (name: string) (value: Expr) : Position =
     let translated (e: Expr) : Value =
         coerce (sortOfValue at.Env.Variables[name]) (Expressions.translate at.Env e)
@@ -215,7 +168,9 @@ let private assign (at: Position) (name: string) (value: Expr) : Position =
 let private assignAt (at: Position) (name: string) (key: Expr) (value: Expr) : Position =
     let map = at.Env.Variables[name]
     let k = Expressions.termAt at.Env (domainOf map).Parameter.Sort key
-    let item = Expressions.termAt at.Env (valuesOf map).Body.Sort value
+
+    let item =
+        named at.Env name (Expressions.termAt at.Env (valuesOf map).Body.Sort value)
 
     match at.Deferred.TryFind name with
     | Some writes ->
@@ -227,38 +182,114 @@ let private callsExtern (body: Statement list) : bool =
     Walk.statements body
     |> Seq.exists (fun statement -> statement.Node.IsLocalExtern || statement.Node.IsCallExtern)
 
+/// The result of a call, and the position after it.
+let private call (at: Position) (span: Span) (name: string) (arguments: Expr list) : (Sort -> Value) * Position =
+    let env = at.Env
+    let declared = env.Program.Externs |> List.find (fun x -> x.Name = name)
+
+    match historyOf env with
+    | None ->
+        arguments |> List.iter (Expressions.translate env >> ignore)
+        (fun sort -> Scalar(approximate env span $"the result of {name}" sort)), at
+    | Some history ->
+        let given = Expressions.argumentsOf env declared arguments
+
+        let next =
+            historyAfter name (if declared.Kind.IsRestores then given else history :: given)
+
+        (fun _ -> Scalar(resultOf env.Program declared (history :: given))),
+        withVariable Proofs.History (Scalar next) at
+
+/// The types of ghosts rest on no written invariant, since every proof rests on them.
+let private assumedBy (at: Position) (invariant: Maintenance) : (string * Term) list =
+    at.Maintained
+    |> List.filter (fun (label, _) -> invariant.Name <> Outcome.LoopGhostTypes || label = invariant.Name)
+
+let private check (at: Position) (failure: string) (invariant: Maintenance) (condition: Term) : unit =
+    at.Env.Log.LoopChecks.Add
+        {
+            Label = invariant.Name
+            Check =
+                {
+                    Span = invariant.At
+                    Failure = $"{invariant.Name} {failure}"
+                    Variables = at.Env.Scope
+                    Path = conj (at.Env.Path @ List.map snd (assumedBy at invariant))
+                    Condition = condition
+                }
+            Preceding = at.Env.Log.LoopFacts.Count
+            Assumed = List.map fst (assumedBy at invariant)
+        }
+
+/// Records what holds wherever the position is reached.
+let private conclude (at: Position) (invariant: Maintenance) (fact: Term) : unit =
+    let reached = conj (at.Env.Path @ List.map snd (assumedBy at invariant))
+    at.Env.Log.LoopFacts.Add((invariant.Name, forall at.Env.Scope (implies reached fact)))
+
+/// What a loop has visited at each point, and what is known of that before an arbitrary iteration.
+type private Progress =
+    {
+        AtEntry: Value
+        Before: Value
+        Constraint: Term
+        After: Value
+        AtExit: Value
+    }
+
+/// A set is visited in any order. `env` is that of the iteration with this key.
+let private progressOf (env: Env) (isOrdered: bool) (collection: Value) (key: Term) : Progress =
+    if isOrdered then
+        {
+            AtEntry = Scalar(number 0L)
+            Before = Scalar key
+            Constraint = yes
+            After = Scalar(plus 1L key)
+            AtExit = Scalar(lengthOf collection)
+        }
+    else
+        let members = domainOf collection
+        let visited = domainOf (Scalar(arbitrary env (Sort.Set key.Sort)))
+
+        {
+            AtEntry = emptyOf (Sort.Set key.Sort)
+            Before = Members visited
+            Constraint = conj [ everyMember visited members.At; neg (visited.At key) ]
+            After = Members(lambda "x" key.Sort (fun x -> disj [ visited.At x; equal x key ]))
+            AtExit = Members members
+        }
+
 let rec private run (at: Position) (body: Statement list) : Position = List.fold execute at body
 
 and private execute (at: Position) (statement: Statement) : Position =
     let env = at.Env
 
-    let evaluate (expressions: Expr list) : Position =
-        expressions |> List.iter (Expressions.translate env >> ignore)
-        at
+    let declare (binder: Binder) (value: Sort -> Value) (position: Position) : Position =
+        let sort = sortOf env.Program binder.Type
 
-    let declare (binder: Binder) (value: Value) : Position =
-        { at with
-            Env = binding [ (binder.Name, coerce (sortOf env.Program binder.Type) value) ] env
+        { position with
+            Env = binding [ (binder.Name, compact env binder.Name (coerce sort (value sort))) ] position.Env
         }
 
     match statement.Node with
-    | LocalValue(binder, value) -> declare binder (Expressions.translate env value)
-    | LocalExtern(binder, name, arguments) ->
-        evaluate arguments |> ignore
-        declare binder (Scalar(approximate env statement.Span $"the result of {name}" (sortOf env.Program binder.Type)))
-    | CallExtern(_, arguments)
-    | Emit(_, arguments) -> evaluate arguments
+    | LocalValue(binder, value) -> declare binder (fun _ -> Expressions.translate env value) at
+    | LocalExtern(binder, name, arguments) -> call at statement.Span name arguments ||> declare binder
+    | CallExtern(name, arguments) -> snd (call at statement.Span name arguments)
+    | Emit(_, arguments) ->
+        arguments |> List.iter (Expressions.translate env >> ignore)
+        at
     | Assign(name, value) -> assign at name value
     | AssignAt(name, key, value) -> assignAt at name key value
     | If(condition, whenTrue, whenFalse) ->
-        let test = Expressions.formula env condition
+        let test = named env "test" (Expressions.formula env condition)
         let first = (run (entering test at) whenTrue).Env.Variables
         let second = (run (entering (neg test) at) whenFalse).Env.Variables
-        let merged = first |> Map.map (fun name value -> either test value second[name])
 
-        { at with
-            Env = { env with Variables = merged }
-        }
+        (at, first)
+        ||> Map.fold (fun position name value ->
+            if obj.ReferenceEquals(value, second[name]) then
+                position
+            else
+                withVariable name (either test value second[name]) position)
     | ForEach(binder, source, body) -> loop at statement binder source body
     | PublishStatement published ->
         publish at published
@@ -266,11 +297,27 @@ and private execute (at: Position) (statement: Statement) : Position =
     | Assert condition ->
         require env condition.Span "the ASSERT fails" (Expressions.formula env condition)
         at
+    // Whether a later trigger needs what it retires is a claim of its own, which only `verify` checks.
     | Retire pattern ->
-        retire at statement.Span pattern
+        evaluatePattern env pattern
         at
+    | Annotation(GhostCode code) ->
+        let after =
+            run
+                { at with
+                    Env = { env with IsQuiet = true }
+                }
+                code
 
-/// Runs the body once, for an arbitrary iteration. Variables that carry values between iterations become arbitrary.
+        { at with
+            Env =
+                { env with
+                    Variables = after.Env.Variables
+                }
+        }
+    | Annotation(Maintains _) -> at
+
+/// Runs the body once, for an arbitrary iteration. Its invariants are assumed only while proving that it preserves them.
 and private loop
     (at: Position)
     (statement: Statement)
@@ -289,23 +336,30 @@ and private loop
         else
             variable var
 
-    let accumulators, carried =
-        Walk.statements body
-        |> Seq.choose writtenBy
-        |> Seq.filter (at.Deferred.ContainsKey >> not)
-        |> Seq.distinct
-        |> List.ofSeq
-        |> List.partition (isAccumulator at.Node body)
+    let accumulators, others =
+        statementsOf body
+        |> List.choose (writtenBy at.Env)
+        |> List.filter (at.Deferred.ContainsKey >> not)
+        |> List.distinct
+        |> List.partition (isAccumulator at.Env at.Node body)
 
-    let forget (position: Position) (name: string) : Position =
-        let construct = $"{name}, which this FOREACH reads or writes more than once"
+    let isReal (name: string) : bool =
+        at.Node.Variables |> List.exists (fun v -> v.Name = name)
+        && not (Proofs.adds at.Env.Program at.Node.Role name)
 
-        withVariable
-            name
-            (Scalar(approximate position.Env statement.Span construct (sortOfValue at.Env.Variables[name])))
-            position
+    let after (count: Term) (position: Position) : Position =
+        (position, others)
+        ||> List.fold (fun next name ->
+            withVariable
+                name
+                (carried
+                    next.Env
+                    (statement, body)
+                    (Some count |> Option.filter (fun _ -> isOrdered))
+                    (name, at.Env.Variables[name]))
+                next)
 
-    if not isOrdered && (not carried.IsEmpty || callsExtern body) then
+    if not isOrdered && (List.exists isReal others || callsExtern body) then
         require at.Env statement.Span "the order of FOREACH may matter" (Operators.hasAtMostOne keys)
 
     let deferred =
@@ -318,14 +372,57 @@ and private loop
             Deferred = deferred
         }
 
-    run (List.fold forget (entering (keys.At(variable var)) inner) carried) body
-    |> ignore
+    let before = after (variable var) (entering (keys.At(variable var)) inner)
+    let exit = after (lengthOf collection) at
 
-    let finish (position: Position) (name: string) : Position =
-        let apply = accumulated at.Env statement isOrdered
-        withVariable name (Seq.fold apply at.Env.Variables[name] deferred[name]) position
+    match maintenanceOf at.Env at.Node (statement, body) others with
+    | [] -> run before body |> ignore
+    | invariants ->
+        maintain (at, before, exit) (progressOf before.Env isOrdered collection (variable var)) invariants body
 
-    List.fold finish (List.fold forget at carried) accumulators
+    (exit, accumulators)
+    ||> List.fold (fun position name ->
+        let apply =
+            accumulated
+                { at.Env with
+                    IsQuiet = not (isReal name)
+                }
+                statement
+                isOrdered
+
+        withVariable name (Seq.fold apply at.Env.Variables[name] deferred[name]) position)
+
+and private maintain
+    (entry: Position, before: Position, exit: Position)
+    (progress: Progress)
+    (invariants: Maintenance list)
+    (body: Statement list)
+    : unit =
+    let holdsAt (position: Position) (visited: Value) (invariant: Maintenance) : Term =
+        invariant.Holds position.Env visited
+
+    for invariant in invariants do
+        check entry "on entry" invariant (holdsAt entry progress.AtEntry invariant)
+
+    let current =
+        [
+            for invariant in invariants ->
+                invariant.Name, conj [ progress.Constraint; holdsAt before progress.Before invariant ]
+        ]
+
+    let after =
+        run
+            { before with
+                Maintained = before.Maintained @ current
+            }
+            body
+
+    for invariant in invariants do
+        check after "after an iteration" invariant (holdsAt after progress.After invariant)
+
+    for invariant, (_, formula) in List.zip invariants current do
+        conclude before invariant formula
+        conclude entry invariant (holdsAt exit progress.AtExit invariant)
 
 /// The variables of ME after the body, and what it publishes.
 let effectsOf (env: Env) (node: Node) (body: Statement list) : Map<string, Value> * Effect<Publication> list =
@@ -334,6 +431,7 @@ let effectsOf (env: Env) (node: Node) (body: Statement list) : Map<string, Value
             Env = env
             Node = node
             Branch = []
+            Maintained = []
             Deferred = Map.empty
             Publications = ResizeArray()
         }

@@ -34,12 +34,30 @@ type QuorumUse =
         Formula: Term
     }
 
+/// That a loop invariant holds on entry, or that an iteration preserves it.
+type LoopCheck =
+    {
+        Label: string
+        Check: Obligation
+        /// how many of the step's `LoopFacts` precede it, and may be assumed
+        Preceding: int
+        /// the invariants that its path assumes
+        Assumed: string list
+    }
+
 /// The findings of one step or invariant.
 [<Sealed>]
 type Log(nextUnknown: unit -> int) =
     member val Obligations: ResizeArray<Obligation> = ResizeArray()
     member val Approximations: ResizeArray<Approximation> = ResizeArray()
     member val Quorums: ResizeArray<QuorumUse> = ResizeArray()
+    member val LoopChecks: ResizeArray<LoopCheck> = ResizeArray()
+    /// by label, what holds of a loop's iterations and result if its checks do
+    member val LoopFacts: ResizeArray<string * Term> = ResizeArray()
+    /// names for intermediate values, each in terms of the step's parameters and earlier names
+    member val Definitions: ResizeArray<Var * Term> = ResizeArray()
+    /// the parameters of a step whose intermediate values get names
+    member val Parameters: Var list option = None with get, set
     member _.NextUnknown() : int = nextUnknown ()
 
 type Env =
@@ -49,13 +67,30 @@ type Env =
         Me: Term
         Issuer: Term
         Locals: Map<string, Value>
-        /// the variables of ME at this point of the body
+        /// the role of ME
+        Role: string option
+        /// in ghost code, whose errors are not the program's
+        IsQuiet: bool
+        /// the variables of ME, and the shared ghosts, at this point of the body
         Variables: Map<string, Value>
         /// the enclosing bound variables, outermost first; the parameters of a step are not among them
         Scope: Var list
         /// holds whenever the expression is evaluated
         Path: Term list
     }
+
+/// The value of a variable before the step. A shared ghost ignores the node.
+let stateOf (program: Program) (role: string) (declared: Variable) (node: Term) : Value =
+    let symbol, owner = variableSymbol program role declared, ownerOf role node
+
+    let keyed (name: string) (relation: Symbol) : Lambda =
+        lambda name (List.last relation.Parameters) (fun key -> apply relation (owner @ [ key ]))
+
+    match declared.Type with
+    | TSet _ -> Members(keyed "x" symbol)
+    | TMap(key, _) -> Entries(keyed "k" (keysSymbol program role declared.Name key), keyed "k" symbol)
+    | TSeq _ when isFlat program -> Elements(apply (countSymbol program role declared.Name) owner, keyed "k" symbol)
+    | _ -> Scalar(apply symbol owner)
 
 /// The environment outside any node.
 let topLevel (program: Program) (log: Log) : Env =
@@ -65,7 +100,13 @@ let topLevel (program: Program) (log: Log) : Env =
         Me = undefined Sort.Principal
         Issuer = undefined Sort.Principal
         Locals = Map.empty
-        Variables = Map.empty
+        Role = None
+        IsQuiet = false
+        Variables =
+            Map
+                [
+                    for ghost in variablesOf program SharedRole -> ghost.Name, stateOf program SharedRole ghost no
+                ]
         Scope = []
         Path = []
     }
@@ -83,7 +124,7 @@ let binding (locals: (string * Value) list) (env: Env) : Env =
     }
 
 let require (env: Env) (span: Span) (failure: string) (condition: Term) : unit =
-    if implies (conj env.Path) condition <> yes then
+    if not env.IsQuiet && implies (conj env.Path) condition <> yes then
         env.Log.Obligations.Add
             {
                 Span = span
@@ -102,17 +143,30 @@ let approximate (env: Env) (span: Span) (construct: string) (sort: Sort) : Term 
     env.Log.Approximations.Add { Construct = construct; Span = span }
     arbitrary env sort
 
-/// The value of a variable before the step.
-let stateOf (program: Program) (role: string) (declared: Variable) (node: Term) : Value =
-    let symbol = variableSymbol program role declared
+/// A name for a value with case distinctions. Substituting such values into each other would multiply their cases.
+let named (env: Env) (hint: string) (term: Term) : Term =
+    let log = env.Log
 
-    let keyed (name: string) (relation: Symbol) : Lambda =
-        lambda name relation.Parameters[1] (fun key -> apply relation [ node; key ])
+    let isParameter (parameters: Var list) (var: Var) : bool =
+        List.contains var parameters
+        || log.Definitions.Exists(fun (name, _) -> name = var)
 
-    match declared.Type with
-    | TSet _ -> Members(keyed "x" symbol)
-    | TMap(key, _) -> Entries(keyed "k" (keysSymbol program role declared.Name key), keyed "k" symbol)
-    | _ -> Scalar(apply symbol [ node ])
+    match log.Parameters with
+    | Some parameters when
+        List.forall (isParameter parameters) term.Free
+        && subterms term |> List.exists (fun part -> part.Op.IsIte || part.Op.IsChoice)
+        ->
+        if not (log.Definitions.Exists(fun (_, value) -> value = term)) then
+            log.Definitions.Add((Var(hint, term.Sort), term))
+
+        variable (fst (log.Definitions.Find(fun (_, value) -> value = term)))
+    | _ -> term
+
+/// The node's history, if the proof speaks of it. Initial values are computed with the empty one.
+let historyOf (env: Env) : Term option =
+    match env.Variables.TryFind Mommie.Core.Model.Proofs.History with
+    | _ when not (hasHistories env.Program) -> None
+    | found -> Some(found |> Option.fold (fun _ -> termOf) emptyHistory)
 
 /// The roles that every member of a set of this type has.
 let memberRoles (program: Program) (setType: Type) (principal: Term) : Term =

@@ -28,6 +28,16 @@ let private narrow (vars: Var list) (condition: Term) (locals: (string * Value) 
         Inner = range.Inner |> under vars |> binding locals |> assuming condition
     }
 
+/// The variables for a member of a set, and the member. A tuple has one for each component, so that matching can bind them.
+let private unpacked (env: Env) (name: string) (sort: Sort) : Var list * Term =
+    match sort with
+    | Sort.Tuple items when isFlat env.Program ->
+        let vars = items |> List.mapi (fun index item -> Var($"{name}.{index + 1}", item))
+        vars, construct (tupleOf items) (List.map variable vars)
+    | _ ->
+        let var = Var(name, sort)
+        [ var ], variable var
+
 let private nodeOf (program: Program) (role: string) : Node =
     program.Nodes |> List.find (fun node -> node.Role = role)
 
@@ -75,7 +85,15 @@ and private natural (env: Env) (sort: Sort) (e: Expr) : Value =
     | NodeVariable(who, role, name) ->
         let node = termAt env Sort.Principal who
         require env e.Span $"reading {name} of a Byzantine node" (runsNode env.Program role node)
-        stateOf env.Program role ((nodeOf env.Program role).Variables |> List.find (_.Name >> (=) name)) node
+
+        let before =
+            stateOf env.Program role (variablesOf env.Program role |> List.find (_.Name >> (=) name)) node
+
+        if env.Role = Some role then
+            either (equal node env.Me) env.Variables[name] before
+        else
+            before
+    | OpaqueAtom(Mommie.Core.Model.Proofs.History, _) when hasHistories env.Program -> Scalar emptyHistory
     | CallFunction(name, arguments) -> inlined env env.Program.Functions name arguments
     | CallNodeFunction(role, name, arguments) -> inlined env (nodeOf env.Program role).Functions name arguments
     | CallPure(name, arguments) ->
@@ -84,8 +102,22 @@ and private natural (env: Env) (sort: Sort) (e: Expr) : Value =
 
         Scalar(apply symbol (List.map2 (termAt env) symbol.Parameters arguments))
     | CallReads(name, arguments) ->
-        arguments |> List.iter (translate env >> ignore)
-        Scalar(approximate env e.Span $"the result of {name}" sort)
+        let declared = env.Program.Externs |> List.find (_.Name >> (=) name)
+
+        match arguments, historyOf env with
+        | history :: rest, _ when rest.Length = declared.Parameters.Length ->
+            let given = termAt env historySort history :: argumentsOf env declared rest
+
+            Scalar(
+                if sort = historySort then
+                    historyAfter name given
+                else
+                    resultOf env.Program declared given
+            )
+        | _, Some history -> Scalar(resultOf env.Program declared (history :: argumentsOf env declared arguments))
+        | _, None ->
+            arguments |> List.iter (translate env >> ignore)
+            Scalar(approximate env e.Span $"the result of {name}" sort)
     | BuiltinCall(name, arguments) -> Operators.builtin env e name arguments.Head (List.map (translate env) arguments)
     | Unary(UnaryOp.Not, operand) -> Scalar(neg (formula env operand))
     | Unary(UnaryOp.Negate, operand) -> Scalar(scale -1L (termAt env Sort.Int operand))
@@ -103,6 +135,9 @@ and private natural (env: Env) (sort: Sort) (e: Expr) : Value =
     | Known _
     | Published _ -> quantified env e
     | _ -> data env sort e
+
+and argumentsOf (env: Env) (declared: Extern) (arguments: Expr list) : Term list =
+    List.map2 (fun (parameter: Binder) -> termAt env (sortOf env.Program parameter.Type)) declared.Parameters arguments
 
 and private inlined (env: Env) (functions: Function list) (name: string) (arguments: Expr list) : Value =
     let declared = functions |> List.find (fun candidate -> candidate.Name = name)
@@ -198,10 +233,13 @@ and private quantified (env: Env) (e: Expr) : Value =
         let range = over [ Generate generator; Condition body ]
 
         let candidates =
-            {
-                Parameter = range.Vars.Head
-                Body = range.Condition
-            }
+            match range.Vars with
+            | [ only ] ->
+                {
+                    Parameter = only
+                    Body = range.Condition
+                }
+            | vars -> image vars range.Condition (termOf range.Inner.Locals[generator.Binder.Name])
 
         require env e.Span "CHOOSE of nothing" (isInhabited candidates)
         require env e.Span "CHOOSE of several values" (Operators.hasAtMostOne candidates)
@@ -240,8 +278,8 @@ and rangeOf (env: Env) (qualifiers: Qualifier list) : Range =
         match qualifier with
         | Generate generator ->
             let members = domainOf (translate range.Inner generator.Source)
-            let var = Var(generator.Binder.Name, members.Parameter.Sort)
-            narrow [ var ] (members.At(variable var)) [ (var.Name, Scalar(variable var)) ] range
+            let vars, item = unpacked range.Inner generator.Binder.Name members.Parameter.Sort
+            narrow vars (members.At item) [ (generator.Binder.Name, Scalar item) ] range
         | Condition condition -> narrow [] (formula range.Inner condition) [] range
         | FromPublished pattern -> matched Patterns.Source.Published pattern range
         | FromKnown pattern ->

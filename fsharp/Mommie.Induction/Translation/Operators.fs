@@ -186,22 +186,27 @@ let private extremum (env: Env) (span: Span) (isMax: bool) (set: Value) : Term =
 
         specified best (implies (isInhabited members) (conj [ members.At(variable best); everyMember members bounds ]))
 
-let private concat (first: Value) (second: Value) : Value =
+let private concat (env: Env) (first: Value) (second: Value) : Value =
     let a, b = unify first second
-    let split = lengthOf a
+    let split = named env "split" (lengthOf a)
 
     let item (k: Term) : Term =
         ite (less k split) ((valuesOf a).At k) ((valuesOf b).At(subtract k split))
 
     Elements(add split (lengthOf b), lambda "k" Sort.Int item)
 
-let private slice (sequence: Value) (from: Term) (until: Term) : Value =
+let private slice (env: Env) (sequence: Value) (from: Term) (until: Term) : Value =
     let clamp (index: Term) : Term =
-        minimum (maximum index zero) (lengthOf sequence)
+        if isFlat env.Program && (index = zero || index = lengthOf sequence) then
+            index
+        else
+            named env "index" (minimum (maximum index zero) (lengthOf sequence))
+
+    let first = clamp from
 
     Elements(
-        maximum (subtract (clamp until) (clamp from)) zero,
-        lambda "k" Sort.Int (fun k -> (valuesOf sequence).At(add (clamp from) k))
+        named env "length" (maximum (subtract (clamp until) first) zero),
+        lambda "k" Sort.Int (fun k -> (valuesOf sequence).At(add first k))
     )
 
 /// Whether a map or sequence has a key, and its value there.
@@ -249,9 +254,9 @@ let builtin (env: Env) (call: Expr) (name: Builtin) (first: Expr) (operands: Val
     | Builtin.Sum, _, _ -> Scalar(approximate env call.Span "SUM" Sort.Int)
     | Builtin.Len, [ sequence ], _ -> Scalar(lengthOf sequence)
     | Builtin.Append, [ sequence; item ], _ ->
-        concat sequence (Elements(number 1L, lambda "k" Sort.Int (fun _ -> termOf item)))
-    | Builtin.Concat, [ a; b ], _ -> concat a b
-    | Builtin.Slice, [ sequence; from; until ], _ -> slice sequence (integer from) (integer until)
+        concat env sequence (Elements(number 1L, lambda "k" Sort.Int (fun _ -> termOf item)))
+    | Builtin.Concat, [ a; b ], _ -> concat env a b
+    | Builtin.Slice, [ sequence; from; until ], _ -> slice env sequence (integer from) (integer until)
     | Builtin.Get, [ map; key; fallback ], _ ->
         let isPresent, found = entryAt map key
         unify found fallback ||> either isPresent

@@ -160,15 +160,21 @@ let private said (translate: Env -> Expr -> Value) (env: Env) (source: Source) (
         apply (publishedSymbol env.Program m.Pattern.Record) (issuer :: fields)
 
     let lie = isByzantine env.Program issuerType issuer
+    let relation = addressedSymbol env.Program m.Pattern.Record
 
-    match source, m.Pattern.Verifier, addressedSymbol env.Program m.Pattern.Record with
-    | Source.Published, _, _ when m.Pattern.Auditor.IsNoAuditor -> published
-    | Source.Published, _, _ ->
-        conj
-            [
-                published
-                approximate env m.Pattern.Span "the auditors in PUBLISHED" Sort.Bool
-            ]
+    let sent =
+        match m.Pattern.Verifier, relation with
+        | Addressee who, Some addressed ->
+            apply addressed (issuer :: termOf (coerce Sort.Principal (translate env who)) :: fields)
+        // Nobody publishes the record.
+        | Addressee who, None ->
+            translate env who |> ignore
+            no
+        | _ -> published
+
+    match source, m.Pattern.Verifier, relation with
+    | Source.Published, _, _ when m.Pattern.Auditor.IsNoAuditor -> sent
+    | Source.Published, _, _ -> conj [ sent; approximate env m.Pattern.Span "the auditors in PUBLISHED" Sort.Bool ]
     | Source.Available, VerifierMe, Some addressed -> disj [ apply addressed (issuer :: env.Me :: fields); lie ]
     | Source.Available, _, _ -> conj [ disj [ published; lie ]; disj [ isInAudience translate env m.Pattern; lie ] ]
 

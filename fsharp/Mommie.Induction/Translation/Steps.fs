@@ -41,6 +41,11 @@ let private partsOf
             keysSymbol program role declared.Name key, List.head >> (domainOf value).At
             symbol, List.head >> (valuesOf value).At
         ]
+    | TSeq _ when isFlat program ->
+        [
+            countSymbol program role declared.Name, (fun _ -> lengthOf value)
+            symbol, List.head >> (valuesOf value).At
+        ]
     | _ -> [ (symbol, (fun _ -> termOf value)) ]
 
 /// `ite`, but a relation that only grows keeps its old tuples as a disjunct.
@@ -58,6 +63,10 @@ let private variableUpdates (env: Env) (node: Node) (final: Map<string, Value>) 
                     update symbol (fun old arguments ->
                         let rest = arguments.Tail
                         changedAt (equal arguments.Head env.Me) (part rest) old (apply symbol (env.Me :: rest)))
+        for ghost in variablesOf env.Program SharedRole do
+            if not (obj.ReferenceEquals(final[ghost.Name], env.Variables[ghost.Name])) then
+                for symbol, part in partsOf env.Program SharedRole ghost final[ghost.Name] ->
+                    update symbol (fun _ -> part)
     ]
 
 let private poolUpdates (env: Env) (publications: Bodies.Effect<Bodies.Publication> list) : (Symbol * Update) list =
@@ -83,9 +92,16 @@ let private poolUpdates (env: Env) (publications: Bodies.Effect<Bodies.Publicati
                         ])
     ]
 
-let private bodyUpdates (env: Env) (node: Node) (body: Statement list) : (Symbol * Update) list =
+/// Adds the effects of a body to a step.
+let private running (env: Env) (node: Node) (body: Statement list) (step: Step) : Step =
+    env.Log.Parameters <- Some step.Parameters |> Option.filter (fun _ -> isFlat env.Program)
     let final, publications = Bodies.effectsOf env node body
-    variableUpdates env node final @ poolUpdates env publications
+
+    { step with
+        Parameters = step.Parameters @ [ for name, _ in env.Log.Definitions -> name ]
+        Updates = variableUpdates env node final @ poolUpdates env publications @ step.Updates
+        Definitions = [ for name, value in env.Log.Definitions -> variable name, value ]
+    }
 
 let private adding (symbol: Symbol) (tuple: Term list) : Symbol * Update =
     update symbol (fun old arguments -> disj [ old; conj (List.map2 equal arguments tuple) ])
@@ -110,7 +126,8 @@ let private atNode (env: Env) (node: Node) (me: Var) (hasStarted: bool) : Env =
         (conj phase)
         { env with
             Me = self
-            Variables = Map.ofList variables
+            Role = Some node.Role
+            Variables = Map.ofList (Map.toList env.Variables @ variables)
         }
 
 /// A part of a trigger: what holds once it has matched, what holds by the end of matching, and their summary.
@@ -226,12 +243,12 @@ let ofTransition (top: Env) (node: Node) (transition: Transition) : Step =
         Parameters = me :: chosen @ List.collect Patterns.variablesOf matches
         Guard = conj firing.Path
         Evidence = summary
-        Updates =
-            bodyUpdates firing node transition.Body
-            @ [ for symbol in fired -> adding symbol instance ]
+        Updates = [ for symbol in fired -> adding symbol instance ]
+        Definitions = []
         Bindings = bindings
         Log = top.Log
     }
+    |> running firing node transition.Body
 
 let ofInit (top: Env) (node: Node) (body: Statement list) : Step =
     let me = Var("me", Sort.Principal)
@@ -243,12 +260,12 @@ let ofInit (top: Env) (node: Node) (body: Statement list) : Step =
         Parameters = [ me ]
         Guard = conj env.Path
         Evidence = yes
-        Updates =
-            bodyUpdates env node body
-            @ [ adding (startedSymbol top.Program node.Role) [ env.Me ] ]
+        Updates = [ adding (startedSymbol top.Program node.Role) [ env.Me ] ]
+        Definitions = []
         Bindings = []
         Log = top.Log
     }
+    |> running env node body
 
 /// A restart of a member of the clause's role. The clause's AT MOST is ignored, which only adds runs.
 let ofRestart (top: Env) (node: Node) (clause: Fault) : Step =
@@ -259,7 +276,12 @@ let ofRestart (top: Env) (node: Node) (clause: Fault) : Step =
         atNode top node me true |> assuming (inRole program clause.Role (variable me))
 
     let reset (values: Map<string, Value>) (declared: Variable) : Map<string, Value> =
-        values.Add(declared.Name, coerce (sortOf program declared.Type) (Expressions.translate env declared.Initial))
+        values.Add(
+            declared.Name,
+            coerce
+                (sortOf program declared.Type)
+                (Expressions.translate { env with Variables = Map.empty } declared.Initial)
+        )
 
     let final =
         node.Variables
@@ -287,6 +309,7 @@ let ofRestart (top: Env) (node: Node) (clause: Fault) : Step =
                 for symbol in emptied ->
                     update symbol (fun old arguments -> conj [ old; neg (equal arguments.Head env.Me) ])
             ]
+        Definitions = []
         Bindings = []
         Log = top.Log
     }
@@ -299,7 +322,12 @@ let private initialVariables (top: Env) (node: Node) : (Symbol * Update) list =
     [
         for declared in node.Variables do
             let value =
-                coerce (sortOf top.Program declared.Type) (Expressions.translate env declared.Initial)
+                Expressions.translate
+                    { env with
+                        IsQuiet = Proofs.adds top.Program node.Role declared.Name
+                    }
+                    declared.Initial
+                |> coerce (sortOf top.Program declared.Type)
 
             for symbol, part in partsOf top.Program node.Role declared value ->
                 let isRelation = symbol.Meaning.IsKeys || declared.Type.IsTSet
@@ -309,11 +337,21 @@ let private initialVariables (top: Env) (node: Node) : (Symbol * Update) list =
                     substitute [ (me, arguments.Head) ] (if isRelation then conj [ isNode; initial ] else initial))
     ]
 
+let private sharedGhosts (top: Env) : (Symbol * Update) list =
+    [
+        for ghost in variablesOf top.Program SharedRole do
+            let value =
+                coerce (sortOf top.Program ghost.Type) (Expressions.translate { top with IsQuiet = true } ghost.Initial)
+
+            for symbol, part in partsOf top.Program SharedRole ghost value -> update symbol (fun _ -> part)
+    ]
+
 /// Its updates define every state symbol, without reading any.
 let initial (top: Env) : Step =
     let empty =
         stateSymbols top.Program
-        |> List.filter (fun symbol -> not (symbol.Meaning.IsVariable || symbol.Meaning.IsKeys))
+        |> List.filter (fun symbol ->
+            not (symbol.Meaning.IsVariable || symbol.Meaning.IsKeys || symbol.Meaning.IsCount))
         |> List.map (fun symbol -> update symbol (fun _ _ -> no))
 
     {
@@ -322,7 +360,8 @@ let initial (top: Env) : Step =
         Parameters = []
         Guard = yes
         Evidence = yes
-        Updates = List.collect (initialVariables top) top.Program.Nodes @ empty
+        Updates = List.collect (initialVariables top) top.Program.Nodes @ sharedGhosts top @ empty
+        Definitions = []
         Bindings = []
         Log = top.Log
     }

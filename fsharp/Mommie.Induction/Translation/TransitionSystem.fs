@@ -27,6 +27,8 @@ type Step =
         Evidence: Term
         /// of the symbols that may change
         Updates: (Symbol * Update) list
+        /// the names of intermediate values, which are among the parameters, with their values
+        Definitions: (Term * Term) list
         /// the names that the trigger binds
         Bindings: (string * Value) list
         Log: Log
@@ -56,6 +58,9 @@ type TransitionSystem =
         Initial: Step
         Steps: Step list
         Invariants: Invariant list
+        /// That the proof's ghosts hold values of their types. Queries assume so of every variable, but undefined ghost code
+        /// stops no step, and may assign anything.
+        GhostTypes: Invariant option
     }
 
 /// An obligation as a formula about the state before the step.
@@ -84,13 +89,17 @@ let termsOf (system: TransitionSystem) : Term list =
     [
         for axiom in system.Axioms -> axiom.Formula
         for invariant in system.Invariants -> invariant.Formula
+        for invariant in Option.toList system.GhostTypes -> invariant.Formula
         for step in system.Initial :: system.Steps do
             yield step.Guard
             yield step.Evidence
             yield! List.map variable step.Parameters
 
             // Simplification may remove these from the formulas that contain them, but queries use them separately.
-            for obligation in step.Log.Obligations do
+            yield! List.map snd step.Definitions
+            yield! Seq.map snd step.Log.LoopFacts
+
+            for obligation in Seq.append step.Log.Obligations (step.Log.LoopChecks |> Seq.map _.Check) do
                 yield obligation.Path
                 yield obligation.Condition
                 yield! List.map variable obligation.Variables

@@ -54,6 +54,8 @@ let private readsCorrect (program: Program) : bool =
 
     program.Properties
     |> List.exists (fun property -> property.IsInvariant && Walk.exists isCorrect property.Formula)
+    || Walk.visited (fun visitor -> List.iter (Walk.node visitor) program.Nodes)
+       |> List.exists isCorrect
 
 let private axiomsOf (env: Env) : Axiom list =
     [
@@ -84,7 +86,42 @@ let private axiomsOf (env: Env) : Axiom list =
                             Span = None
                         }
             }
+        if hasHistories env.Program then
+            yield
+                {
+                    Formula = restoresFaithfully
+                    Premise =
+                        Some
+                            {
+                                Text = "after restoring what it has saved, the application behaves as it did then"
+                                Span = None
+                            }
+                }
     ]
+
+let private ghostTypes (env: Env) : Invariant option =
+    let program = env.Program
+    let node = Var("n", Sort.Principal)
+
+    let isTyped (role: string) (ghost: Variable) : Term =
+        Loops.hasType program ghost.Type (stateOf program role ghost (variable node))
+
+    conj
+        [
+            yield! List.map (isTyped SharedRole) (Proofs.shared program)
+            for owner in program.Nodes do
+                for ghost in owner.Variables |> List.filter (_.Name >> Proofs.adds program owner.Role) ->
+                    forall [ node ] (implies (runsNode program owner.Role (variable node)) (isTyped owner.Role ghost))
+        ]
+    |> Some
+    |> Option.filter ((<>) yes)
+    |> Option.map (fun formula ->
+        {
+            Name = Outcome.GhostTypes
+            Span = Mommie.Core.Text.Span.none
+            Formula = formula
+            Log = env.Log
+        })
 
 let private invariantOf (env: Env) (property: Property) : Invariant =
     let value = Expressions.formula env property.Formula
@@ -132,6 +169,7 @@ let systemOf (program: Program) : TransitionSystem =
                         if property.IsInvariant then
                             invariantOf (fresh ()) property
                 ]
+            GhostTypes = ghostTypes (fresh ())
         }
 
     { system with

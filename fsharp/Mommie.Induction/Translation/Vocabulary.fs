@@ -162,17 +162,52 @@ let pureSymbol (program: Program) (declared: Extern) : Symbol =
         (declared.Parameters |> List.map _.Type)
         (defaultArg declared.Result TBool)
 
-/// A relation for a SET, a function of the key for a MAP, and a function of the node alone otherwise.
+/// Whether a SEQ variable is a length and items, and intermediate values get names. Inference expects neither.
+let isFlat (program: Program) : bool = program.Proof.IsSome
+
+/// The arguments that select a variable's owner.
+let ownerOf (role: string) (node: 'a) : 'a list =
+    if role = SharedRole then [] else [ node ]
+
+/// The variables of a role's NODE, or the shared ghosts.
+let variablesOf (program: Program) (role: string) : Variable list =
+    if role = SharedRole then
+        Proofs.shared program
+    else
+        (program.Nodes |> List.find (fun node -> node.Role = role)).Variables
+
+/// A relation for a SET, a function of the key for a MAP or a flat SEQ, and a function of the node alone otherwise.
 let variableSymbol (program: Program) (role: string) (declared: Variable) : Symbol =
-    let meaning = Meaning.Variable(role, declared.Name)
+    let symbol (parameters: Type list) : Type -> Symbol =
+        typed program (Meaning.Variable(role, declared.Name)) (ownerOf role (TRole role) @ parameters)
 
     match declared.Type with
-    | TSet item -> typed program meaning [ TRole role; item ] TBool
-    | TMap(key, value) -> typed program meaning [ TRole role; key ] value
-    | other -> typed program meaning [ TRole role ] other
+    | TSet item -> symbol [ item ] TBool
+    | TMap(key, value) -> symbol [ key ] value
+    | TSeq item when isFlat program -> symbol [ TInt ] item
+    | other -> symbol [] other
 
 let keysSymbol (program: Program) (role: string) (name: string) (key: Type) : Symbol =
-    typed program (Meaning.Keys(role, name)) [ TRole role; key ] TBool
+    typed program (Meaning.Keys(role, name)) (ownerOf role (TRole role) @ [ key ]) TBool
+
+let countSymbol (program: Program) (role: string) (name: string) : Symbol =
+    typed program (Meaning.Count(role, name)) (ownerOf role (TRole role)) TInt
+
+let historySort: Sort = Sort.Opaque Proofs.History
+let emptyHistory: Term = untyped Meaning.EmptyHistory historySort []
+let restoresFaithfully: Term = untyped Meaning.RestoresFaithfully Sort.Bool []
+
+/// Whether the proof speaks of histories. Otherwise the results of EXTERNs that are not PURE are arbitrary.
+let hasHistories (program: Program) : bool =
+    program.Nodes
+    |> List.exists (fun node -> Proofs.adds program node.Role Proofs.History)
+
+/// The first argument is the history. Nothing is assumed of the result, not even its roles.
+let resultOf (program: Program) (declared: Extern) (arguments: Term list) : Term =
+    untyped (Meaning.ResultOf declared.Name) (sortOf program (defaultArg declared.Result TBool)) arguments
+
+let historyAfter (name: string) (arguments: Term list) : Term =
+    untyped (Meaning.HistoryAfter name) historySort arguments
 
 let startedSymbol (program: Program) (role: string) : Symbol =
     typed program (Meaning.Started role) [ TRole role ] TBool
@@ -210,9 +245,29 @@ let rec private fixedSuperset (verifiers: Expr) : Expr option =
     | Binary(BinaryOp.Minus, everybody, _) -> fixedSuperset everybody
     | _ -> Some verifiers |> Option.filter (Walk.all >> Seq.forall isFixed)
 
-/// The principals to whom every PUBLISH of a record broadcasts it, if there are such.
+let private addressedRecords =
+    System.Runtime.CompilerServices.ConditionalWeakTable<Program, Set<string>>()
+
+/// The records of which some formula names a verifier.
+let private namedVerifiers (program: Program) : Set<string> =
+    let found = ResizeArray<string>()
+
+    Walk.program
+        { Walk.nothing with
+            Pattern =
+                fun pattern ->
+                    if pattern.Verifier.IsAddressee then
+                        found.Add pattern.Record
+        }
+        program
+
+    Set found
+
+/// A superset of the principals to whom every PUBLISH of a record broadcasts it, if there is one. A superset only adds
+/// steps, but would change the meaning of a formula that names a verifier.
 let audienceOf (program: Program) (record: string) : Expr option =
     match publishersOf program record |> List.map (snd >> _.Verifiers) |> List.distinct with
+    | _ when addressedRecords.GetValue(program, namedVerifiers).Contains record -> None
     | [ verifiers ] -> fixedSuperset verifiers
     | _ -> None
 
@@ -226,14 +281,21 @@ let addressedSymbol (program: Program) (record: string) : Symbol option =
 
 /// Every symbol of the program's state.
 let stateSymbols (program: Program) : Symbol list =
-    [
-        for node in program.Nodes do
-            for declared in node.Variables do
-                variableSymbol program node.Role declared
+    let ofVariables (role: string) : Symbol list =
+        [
+            for declared in variablesOf program role do
+                variableSymbol program role declared
 
                 match declared.Type with
-                | TMap(key, _) -> keysSymbol program node.Role declared.Name key
+                | TMap(key, _) -> keysSymbol program role declared.Name key
+                | TSeq _ when isFlat program -> countSymbol program role declared.Name
                 | _ -> ()
+        ]
+
+    [
+        yield! ofVariables SharedRole
+        for node in program.Nodes do
+            yield! ofVariables node.Role
 
             if node.Init.IsSome then
                 startedSymbol program node.Role

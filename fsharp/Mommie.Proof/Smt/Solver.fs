@@ -20,6 +20,8 @@ type ISession =
     inherit IDisposable
     /// Whether the assertions are satisfiable with all of these guards true.
     abstract Check: guards: string list -> Answer
+    /// Whether the assertions are satisfiable with these further declarations and assertions, which are then forgotten.
+    abstract CheckWith: text: string -> Answer
 
 /// A solver that was found.
 type ISolver =
@@ -130,6 +132,11 @@ type private NativeSession(body: string, limit: uint32) =
                 with :? Z3Exception as e ->
                     Unknown e.Message
 
+        // Z3 parses each text on its own, without the declarations of earlier ones.
+        member _.CheckWith text =
+            use whole = new NativeSession(body + text, limit) :> ISession
+            whole.Check []
+
         member _.Dispose() =
             solver.Dispose()
             context.Dispose()
@@ -235,13 +242,20 @@ type private ProcessSession(start: unit -> Process, body: string) =
                 Unknown l
             | _ -> read ()
 
+    let ask (commands: string) : Answer =
+        if broken.IsNone then
+            send commands
+
+        match broken with
+        | Some reason -> Unknown reason
+        | None -> read ()
+
     interface ISession with
         member _.Check guards =
-            match broken with
-            | Some reason -> Unknown reason
-            | None ->
-                send ("(check-sat-assuming (" + String.concat " " guards + "))\n")
-                if broken.IsSome then Unknown broken.Value else read ()
+            ask ("(check-sat-assuming (" + String.concat " " guards + "))\n")
+
+        member _.CheckWith text =
+            ask ("(push 1)\n" + text + "(check-sat)\n(pop 1)\n")
 
         member _.Dispose() =
             try
@@ -352,6 +366,11 @@ let until (cancel: System.Threading.CancellationToken) (solver: ISolver) : ISolv
             member _.Check guards =
                 match session with
                 | Some session when not cancel.IsCancellationRequested -> session.Check guards
+                | _ -> interrupted
+
+            member _.CheckWith text =
+                match session with
+                | Some session when not cancel.IsCancellationRequested -> session.CheckWith text
                 | _ -> interrupted
 
             member _.Dispose() = session |> Option.iter _.Dispose()

@@ -66,7 +66,12 @@ internal sealed class Diagnoser(Workspace workspace, Client client)
     internal IReadOnlyList<Diagnostic> Tried(Document document, CancellationToken cancel = default) =>
         document.IsDeployment
             ? document.DeploymentOf(workspace.ProgramOf(document)).Tried(cancel)
-            : document.Program.Tried(cancel);
+            : DraftOf(document).Tried(cancel);
+
+    private Api.Editing.ProgramDraft DraftOf(Document document) =>
+        document.IsProof && workspace.Beside(document, ".mommie") is { } program
+            ? program.Program.Proof(document.Source)
+            : document.Program;
 
     private async Task WorkAsync(string uri)
     {
@@ -79,7 +84,7 @@ internal sealed class Diagnoser(Workspace workspace, Client client)
                     .ConfigureAwait(false);
                 await PublishAsync(document, found).ConfigureAwait(false);
                 if (!document.IsDeployment)
-                    LookAtDeployments(document);
+                    LookAtDependents(document);
                 if (hasFixes)
                     _ = SettleAsync(document);
             }
@@ -112,8 +117,8 @@ internal sealed class Diagnoser(Workspace workspace, Client client)
 
     private (IReadOnlyList<Diagnostic> Found, bool HasFixes) Quick(Document document)
     {
-        if (!document.IsDeployment)
-            return (document.Program.Diagnostics, document.Program.HasFixes);
+        if (!document.IsDeployment && DraftOf(document) is var text)
+            return (text.Diagnostics, text.HasFixes);
         var draft = document.DeploymentOf(workspace.ProgramOf(document));
         return (draft.Diagnostics, draft.HasFixes);
     }
@@ -144,13 +149,16 @@ internal sealed class Diagnoser(Workspace workspace, Client client)
         }
     }
 
-    private void LookAtDeployments(Document program)
+    private void LookAtDependents(Document program)
     {
         foreach (var deployment in workspace.Open.Where(d => d.IsDeployment).ToList())
         {
             if (workspace.ProgramOf(deployment) == program)
                 Look(deployment);
         }
+
+        if (!program.IsProof && workspace.Beside(program, ".proof") is { } proof && workspace.Find(proof.Uri) == proof)
+            Look(proof);
     }
 
     private Task PublishAsync(Document document, IReadOnlyList<Diagnostic> found)

@@ -31,6 +31,7 @@ internal sealed partial class Document
     internal string Text { get; }
     internal int? Version { get; }
     internal bool IsDeployment { get; }
+    internal bool IsProof => Path.EndsWith(".proof", StringComparison.OrdinalIgnoreCase);
     internal TextLines Lines { get; }
     internal SourceText Source { get; }
 

@@ -69,6 +69,14 @@ internal sealed partial class Workspace
         return open.Values.FirstOrDefault(d => !d.IsDeployment && target is not null && d.ProgramName == target);
     }
 
+    /// <summary>The file with the same base name and this extension, as it is open or on disk.</summary>
+    internal Document? Beside(Document document, string extension)
+    {
+        var path = Path.ChangeExtension(document.Path, extension);
+        return open.Values.FirstOrDefault(d => d.Path == path)
+            ?? (Path.IsPathFullyQualified(path) ? OfFile(path) : null);
+    }
+
     /// <summary>The deployments beside a program and below it that are for it.</summary>
     internal IEnumerable<Document> DeploymentsOf(Document program)
     {

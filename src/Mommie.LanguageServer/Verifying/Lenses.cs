@@ -108,7 +108,12 @@ internal sealed class Lenses(
             var progress = await ProgressReport.BeginAsync(client, $"Proving {invariant}", cancel).ConfigureAwait(false)
         )
         {
-            var options = new ProveOptions { Invariants = [invariant] };
+            var options = new ProveOptions
+            {
+                Invariants = [invariant],
+                Proof = workspace.Beside(program, ".proof")?.Source,
+                Uses = workspace.Beside(program, ".uses")?.Text ?? "",
+            };
             report = await Server
                 .ComputeAsync(
                     () => Verifier.Prove(program.Source, options, progress, progress.Cancel),

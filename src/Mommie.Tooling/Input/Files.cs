@@ -282,7 +282,7 @@ internal sealed class Files(Stream standardInput)
 
     private static void ExpectFitting(string path, long length)
     {
-        var isSource = Path.GetExtension(path) is ".mommie" or ".deploy" or ".mechanisms";
+        var isSource = Path.GetExtension(path) is ".mommie" or ".proof" or ".deploy" or ".mechanisms";
         var most = isSource ? MostSource : MostText;
         if (length > most)
             throw new InputException(

@@ -31,8 +31,16 @@ internal static class ClaimFindings
         (string Label, IReadOnlyList<string> Lines)[] parts =
         [
             ("instance", c.Instance.Count == 0 ? [] : [string.Join(", ", c.Instance)]),
-            (c.Transition is null ? "initially" : "before", c.Before),
-            ("step", c.Transition is null ? [] : [Step(c, c.Transition)]),
+            (
+                c.Transition switch
+                {
+                    null => "initially",
+                    "" => "state",
+                    _ => "before",
+                },
+                c.Before
+            ),
+            ("step", c.Transition is null or "" ? [] : [Step(c, c.Transition)]),
             ("lie", c.Lies),
             ("changes", c.Changes),
             ("violates", [c.Violated]),

@@ -116,7 +116,7 @@ internal static partial class Page
     [GeneratedRegex(@"^ *```(?<kind>\w*)\n(?<text>.*?)^ *```", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex Block();
 
-    [GeneratedRegex(@"`(?<name>[\w.-]+\.(mommie|deploy))`")]
+    [GeneratedRegex(@"`(?<name>[\w.-]+\.(mommie|proof|deploy))`")]
     private static partial Regex FileName();
 
     [GeneratedRegex(@"(^<!-- [^\n]* -->\n)*\z", RegexOptions.Multiline)]

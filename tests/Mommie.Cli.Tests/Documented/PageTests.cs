@@ -27,7 +27,7 @@ public sealed partial class PageTests
     {
         if (page.StartsWith("specs/", StringComparison.Ordinal) || Commands(page).Any(RunsNodes))
             TestTier.Sample(page, "README.md", "docs/tutorial.md");
-        if (page == "docs/proving.md")
+        if (page is "docs/proving.md" or "docs/proof-files.md")
             TestTier.SkipUnlessLong("it needs cvc5, and waits for a search that finds nothing");
         using var run = new PageRun();
         foreach (var part in Read(page))

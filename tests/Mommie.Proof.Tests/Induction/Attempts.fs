@@ -15,6 +15,7 @@ let private claim (goal: Goal) : Claim =
     match goal with
     | Goal.Invariant name -> Claim.Invariant name
     | Goal.NoErrors -> Claim.NoErrors
+    | Goal.Retire -> failtest "the prover makes no claim about RETIRE"
 
 let private solver: Lazy<Result<Solver.ISolver, string>> =
     lazy (Solver.find Solver.InProcess)
@@ -57,3 +58,66 @@ let proved (budget: TimeSpan) (samples: Sample list) (program: Program) (goals: 
                                 Obstacle = Obstacle.SolverFailed reason
                             } -> failtest $"{goal}: {reason}"
         | Verdict.Undecided _ -> false)
+
+/// The program combined with a proof file, or the errors of that.
+let combine (program: string) (proof: string) : Result<Program, Mommie.Core.Text.Diagnostic list> =
+    let written =
+        (fst (Mommie.Core.Syntax.Parser.parseProgram "Test.mommie" program)).Value
+
+    match Mommie.Core.Syntax.Parser.parseProof "Test.proof" proof with
+    | None, errors -> Error errors
+    | Some tree, _ ->
+        match Mommie.Core.Typing.ProofFiles.check written (Mommie.Proof.Tests.Support.program program) tree with
+        | Some combined, _ -> Ok combined
+        | None, errors -> Error errors
+
+/// The same, of a proof file without errors.
+let combined (program: string) (proof: string) : Program =
+    match combine program proof with
+    | Ok result -> result
+    | Error errors -> failtest $"""{errors |> List.map _.Message |> String.concat "; "}\n{program}\n{proof}"""
+
+/// The names of the invariants, lemmas and loop invariants.
+let lemmasOf (program: Program) : string list =
+    (program.Properties |> List.filter _.IsInvariant |> List.map _.Name)
+    @ List.map fst (Mommie.Core.Model.Proofs.loops program)
+
+/// Checks the obligations of the named goals as written. Only budgets of work limit it.
+let check (aids: Aids) (program: Program) (names: string list) : Outcome.Result =
+    let request: Request =
+        {
+            Claims =
+                [
+                    for name in names ->
+                        if name = NoErrorsName then
+                            Claim.NoErrors
+                        else
+                            Claim.Invariant name
+                ]
+            Lemmas = Lemmas.Written aids
+            TimeLimit = TimeSpan.FromHours 1.0
+            Workers = 1
+            Cancel = CancellationToken.None
+            Report = ignore
+        }
+
+    match solver.Value with
+    | Error reason -> skiptest reason
+    | Ok found -> Prover.prove found program request
+
+/// No cache, no hints and no counterexamples.
+let plain: Aids = { unaided with Counterexamples = 0 }
+
+/// The goals that a result proves.
+let provedIn (result: Outcome.Result) : string list =
+    [
+        for claim, verdict, _ in result.Verdicts do
+            match claim, verdict with
+            | Claim.Invariant name, Verdict.Proved _ -> name
+            | Claim.NoErrors, Verdict.Proved _ -> NoErrorsName
+            | _,
+              Verdict.Undecided {
+                                    Obstacle = Obstacle.SolverFailed reason
+                                } -> failtest $"{claim}: {reason}"
+            | _ -> ()
+    ]

@@ -30,6 +30,17 @@ let private expectUnproved (samples: Sample.Sample list) (program: Program) (goa
     Expect.isEmpty (Attempts.proved falseBudget samples program goals) "proved with samples"
     Expect.isEmpty (Attempts.proved falseBudget [] program goals) "proved without samples"
 
+    let names =
+        [
+            for goal in goals ->
+                match goal with
+                | Goal.Invariant name -> name
+                | _ -> Mommie.Induction.Outcome.NoErrorsName
+        ]
+
+    let asWritten = Attempts.provedIn (Attempts.check Attempts.plain program names)
+    Expect.isEmpty (List.filter (fun name -> List.contains name names) asWritten) "proved as written"
+
 let private named (accepts: string -> bool) (program: Program) : Goal list =
     [
         for property in program.Properties do
@@ -127,7 +138,7 @@ let tests: Test =
             cases "unsound" [ "EmptyRole"; "KnownElse" ] (fun _ ->
                 named (fun name -> name.EndsWith("Wrong", StringComparison.Ordinal)))
 
-            cases "undefined" [ "ChooseSeveral"; "PickBeforeKnown"; "RetiredStatement" ] (fun _ _ -> [ Goal.NoErrors ])
+            cases "undefined" [ "ChooseSeveral"; "PickBeforeKnown" ] (fun _ _ -> [ Goal.NoErrors ])
 
             cases "mutants" [] (fun text -> named ((=) (Regex.Match(text, @"which makes (\w+) false").Groups[1].Value)))
 

@@ -70,6 +70,7 @@ let private mocked (launch: unit -> Process option) (finalAnswer: Answer option)
     let answering (answer: Answer) : ISession =
         { new ISession with
             member _.Check _ = answer
+            member _.CheckWith _ = answer
             member _.Dispose() = ()
         }
 
@@ -120,7 +121,11 @@ let private solverTests: Test list =
                 ProcessStartInfo("sh", [ "-c"; script ], RedirectStandardInput = true, RedirectStandardOutput = true)
 
             let solver = mocked (fun () -> Option.ofObj (Process.Start start)) None
-            Expect.equal (obstacleOf (attempt solver Lemmas.WrittenOnly "Nobody")) Obstacle.Contradictory "obstacle"
+
+            Expect.equal
+                (obstacleOf (attempt solver (Lemmas.Written unaided) "Nobody"))
+                Obstacle.Contradictory
+                "obstacle"
         }
 
         for answer in [ Sat; Unsat; Unknown "limit" ] do
@@ -135,7 +140,11 @@ let private solverTests: Test list =
             test $"{program} as a process proves what the library proves" {
                 let solver = solverOf (Program program)
                 Expect.isTrue (fst (attempt solver (Lemmas.Stored stored.Value) "Unique")).IsProved "Unique"
-                Expect.equal (obstacleOf (attempt solver Lemmas.WrittenOnly "Nobody")) Obstacle.NotInductive "Nobody"
+
+                Expect.equal
+                    (obstacleOf (attempt solver (Lemmas.Written unaided) "Nobody"))
+                    Obstacle.NotInductive
+                    "Nobody"
             }
     ]
 
@@ -144,7 +153,7 @@ let private storedTests: Test list =
         test "stored lemmas suffice, and are needed" {
             let solver = solverOf InProcess
             Expect.isTrue (fst (attempt solver (Lemmas.Stored stored.Value) "Unique")).IsProved "with them"
-            Expect.equal (obstacleOf (attempt solver Lemmas.WrittenOnly "Unique")) Obstacle.NotInductive "without"
+            Expect.equal (obstacleOf (attempt solver (Lemmas.Written unaided) "Unique")) Obstacle.NotInductive "without"
         }
 
         for name, text in

@@ -71,6 +71,7 @@ let private lateFailures (name: string) (generate: int -> string) : Test =
                     for model in program.Models ->
                         model.Name,
                         refutes
+                            program
                             model
                             (Checker.check
                                 { Result.defaults with

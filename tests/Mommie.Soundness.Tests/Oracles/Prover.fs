@@ -37,10 +37,11 @@ let private judge (what: string) (holds: bool) (isProved: bool) : Subject.Outcom
     | false, true -> Subject.Outcome.Skipped
     | _ -> Subject.Outcome.Agrees
 
-/// `(no errors)` is a claim about steps. It covers neither the MODEL, with its universes, nor properties.
+/// `(no errors)` is a claim about steps. It covers neither the MODEL, with its universes, nor properties, nor RETIRE.
 let private isInStep (program: Program) (failure: Firing.Failure) : bool =
     failure.Cause <> Some ErrorKind.EmptyUniverse
     && failure.Cause <> Some ErrorKind.OutsideUniverse
+    && failure.Cause <> Some ErrorKind.RetiredStatement
     && program.Models.Head.Span :: [ for p in program.Properties -> p.Formula.Span ]
        |> List.forall (fun span -> not (Span.isWithin span failure.Span))
 

@@ -247,6 +247,7 @@ let ofStatement (s: Statement) : StatementForm =
     | Emit _ -> StatementForm.Emit
     | Assert _ -> StatementForm.Assert
     | Retire _ -> StatementForm.Retire
+    | Annotation _ -> invalidArg (nameof s) "only a proof file adds annotations"
 
 let rec private valuesOf (t: System.Type) : objnull list =
     [

@@ -98,6 +98,7 @@ type private Collector(recorder: Recorder) =
         | AssignAt _ -> at Position.Assignment
         | LocalExtern _
         | CallExtern _ -> at Position.ExternArgument
+        | Annotation _ -> ()
         | Emit _ -> at Position.Emit
         | Assert _ -> at Position.Assert
         | If(_, a, b) ->

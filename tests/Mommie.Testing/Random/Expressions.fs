@@ -713,7 +713,9 @@ and pattern (scope: Scope) (place: Position) (depth: int) (wish: Wish) : string 
             []
 
     let verifier =
-        if place.IsPublished || wish.Part.IsSome || choices.Chance 45 then
+        if place.IsPublished && choices.Chance 30 then
+            expr scope (someRole scope) 0
+        elif place.IsPublished || wish.Part.IsSome || choices.Chance 45 then
             "_"
         else
             "ME"

@@ -59,6 +59,7 @@ and private statement (program: Program) (s: Statement) : string =
     | ForEach(b, source, inner) -> $"FOREACH ({b.Name} IN {operand program source}) {{ {block program inner} }}"
     | PublishStatement p -> publish program p + ";"
     | Emit(output, arguments) -> $"EMIT {apply output arguments};"
+    | Annotation _ -> invalidArg (nameof s) "only a proof file adds annotations"
     | Assert e -> $"ASSERT {show e};"
     | Retire p -> $"RETIRE {Show.pattern program p};"
 

@@ -43,6 +43,9 @@ let private ofProgram (name: string) (g: Global) =
         NameKind.Record, $"RECORD {name} {{ {fields}}}", ""
     | FunctionName(result, s) -> NameKind.Function, $"FUNCTION {show result} {name}{signature s}", ""
     | DurationName -> NameKind.Duration, $"DURATION {name}", ""
+    | SharedGhost t -> NameKind.Variable, $"GHOST VAR {show t} {name}", ""
+    | DefinitionName(parameters, _) ->
+        NameKind.Function, $"""DEFINE {name}({parameters |> List.map _.Text |> String.concat ", "})""", ""
 
 let private ofNode role (name: string) (n: NodeName) =
     let where = $"Of NODE {role}."

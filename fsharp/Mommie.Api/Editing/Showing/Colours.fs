@@ -17,7 +17,9 @@ let private ofMeaning (meaning: Meaning) =
         | RoleSetName _
         | ConstantName _
         | DurationName -> WordColour.Constant
+        | SharedGhost _ -> WordColour.Variable
         | ExternName _
+        | DefinitionName _
         | FunctionName _ -> WordColour.Function
     | OfNode(_, VariableName _) -> WordColour.Variable
     | OfNode _ -> WordColour.Function

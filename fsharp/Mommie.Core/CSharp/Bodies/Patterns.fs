@@ -64,6 +64,7 @@ let internal conditions (env: Env) (said: CsExpr) (p: Pattern) : (Expr list * Cs
         // Whoever it was published for.
         | AnyVerifier when env.Judge.IsSome -> []
         | VerifierMe -> [ [], call said "IsFor" [ me ] ]
+        | Addressee e -> [ [ e ], call said "IsFor" [ sub e ] ]
         | AnyVerifier -> [ [], call said "IsVisibleTo" [ me ] ]
 
     let auditors = Member(said, "Auditors")

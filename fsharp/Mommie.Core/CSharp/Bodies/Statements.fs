@@ -241,6 +241,7 @@ let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement 
             place
             Do(call node "Assert" [ value e; Word(Names.quote (Show.expr cx.Program e)) ])
         ]
+    | Annotation _ -> []
     | Retire p when env.Runs -> [ place; Do(retire env p) ]
     | Retire p ->
         [

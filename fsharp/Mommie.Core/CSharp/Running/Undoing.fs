@@ -463,6 +463,7 @@ type private Finder(program: Program, node: Node) =
         | StatementNode.Assert e ->
             evaluate known [ e ]
             assume true e known, after
+        | Annotation _
         | Retire _ -> known, after
 
     /// The expressions of a transition's body that may have no value after a call: what was called, the expression, and why.

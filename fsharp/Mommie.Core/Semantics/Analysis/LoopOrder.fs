@@ -54,6 +54,7 @@ let isIndependent (node: Node) (item: Binder) (body: Statement list) : bool =
         | Emit _
         | Assert _
         | Retire _ -> isClean (Walk.statementExprs s)
+        | Annotation _ -> false
 
     // Two different keys for one map may meet in different iterations.
     (List.distinctBy fst targets).Length = targets.Length

@@ -613,6 +613,13 @@ let private strings (program: Program) : string list =
 let private makeFor (live: Property option) (reductions: Set<Reduction>) (written: Program) (model: Model) : Plan =
     let program, model = IssuerSets.normalize written model
 
+    // Ghost code may read and write what these reductions take to be private to a node, unread or unchanged.
+    let reductions =
+        if Proofs.isInstrumented program then
+            reductions - Set [ Sinks; Refraction; Placements; Symmetry; Lazy ]
+        else
+            reductions
+
     let live =
         live
         |> Option.map (fun p ->

@@ -93,6 +93,7 @@ let rec private ofBody
         | AssignAt _
         | Emit _
         | Assert _
+        | Annotation _
         | Retire _ -> found, names)
     |> fst
 

@@ -208,7 +208,8 @@ and private patternWith (noone: string) (program: Program) (p: Pattern) : string
     + ", "
     + (match p.Verifier with
        | VerifierMe -> "ME"
-       | AnyVerifier -> "_")
+       | AnyVerifier -> "_"
+       | Addressee e -> show e)
     + ", "
     + auditor
     + "] "

@@ -35,6 +35,7 @@ let private rightLevel op =
 let private isOpenEnded (e: Expr) =
     match e.Node with
     | Quantified _
+    | OverStatements _
     | Choose _
     | Let _
     | IfThenElse _
@@ -122,6 +123,15 @@ and private openEnded (e: Expr) : Doc =
             | Quantifier.Exists -> "EXISTS "
 
         body (Concat [ Text word; nest (commas (List.map generator generators)); Text " :" ]) e
+    | OverStatements(quantifier, p, e) ->
+        body
+            (Concat
+                [
+                    Text(if quantifier.IsForall then "FORALL " else "EXISTS ")
+                    pattern p
+                    Text " :"
+                ])
+            e
     | Choose(g, e) -> body (Concat [ Text "CHOOSE "; generator g; Text " :" ]) e
     | Let(n, value, e) -> Group(Concat [ Text("LET " + n.Text + " = "); nest (expr value); Text " :"; Line; expr e ])
     | IfThenElse(c, a, b) ->
@@ -183,6 +193,7 @@ and private atom (e: Expr) : Doc =
     | Binary _
     | Unary _
     | Quantified _
+    | OverStatements _
     | Choose _
     | Let _
     | IfThenElse _
@@ -265,10 +276,11 @@ and constraints (cs: Constraint list) : Doc =
 
 /// `[issuer, verifier, auditor] X ...`
 and pattern (p: Pattern) : Doc =
-    let verifier =
+    let verifier: Doc =
         match p.Verifier with
-        | VerifierMe _ -> "ME"
-        | AnyVerifier _ -> "_"
+        | VerifierMe _ -> Text "ME"
+        | AnyVerifier _ -> Text "_"
+        | Addressee e -> setExpr e
 
     let auditor =
         match p.Auditor with
@@ -294,7 +306,8 @@ and pattern (p: Pattern) : Doc =
         [
             Text "["
             issuer p.Issuer
-            Text(", " + verifier)
+            Text ", "
+            verifier
             auditor
             Text("] " + p.Record.Text)
             body

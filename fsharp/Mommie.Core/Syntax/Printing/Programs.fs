@@ -6,10 +6,10 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Syntax.Printing.Layout
 open Mommie.Core.Syntax.Printing.Expressions
 
-let private names (ns: Name list) =
+let names (ns: Name list) =
     ns |> List.map _.Text |> String.concat ", "
 
-let private documented (doc: string list) (rest: Doc) =
+let documented (doc: string list) (rest: Doc) =
     match doc with
     | [] -> rest
     | _ ->
@@ -131,7 +131,7 @@ and private statement (s: Statement) : Doc =
     | Retire p -> Concat [ Text "RETIRE "; pattern p; Text ";" ]
     | CallStatement(n, args) -> Concat [ Text n.Text; arguments args; Text ";" ]
 
-let private body = block "@@{" "@@}"
+let body = block "@@{" "@@}"
 
 // ---- members ----
 
@@ -224,7 +224,7 @@ let private apart (earlier: Member) (later: Member) =
     tall earlier || tall later || isFunction earlier <> isFunction later
 
 /// The documents, each on its own line, with a blank line between two where `gap` says so.
-let private spaced (gap: 'a -> 'a -> bool) (show: 'a -> Doc) (items: 'a list) : Doc =
+let spaced (gap: 'a -> 'a -> bool) (show: 'a -> Doc) (items: 'a list) : Doc =
     match items with
     | [] -> Empty
     | first :: _ ->
@@ -320,7 +320,7 @@ let private extern' kind (result: TypeExpr option) (n: Name) ps : Doc =
 
     Concat [ Text("EXTERN " + word + result + n.Text); parameters ps; Text ";" ]
 
-let private claim (head: string) (e: Expr) : Doc =
+let claim (head: string) (e: Expr) : Doc =
     Group(Concat [ Text(head + " :"); nest (Concat [ Line; expr e ]) ])
 
 let private scenarioItem (item: ScenarioItem) : Doc =

@@ -51,4 +51,50 @@ let entries: CatalogueEntry list =
              Bound the value in a WHERE or an IF, or require it from a quorum that includes an honest node."
             "WHEN [c C == 1, ME, NOONE] Request q @@{ next <- q.stamp + 1; @@}   (C is BYZANTINE)"
             "proving.md, Overflow"
+        entry
+            "MOM3207"
+            "RETIRE is not proved"
+            "A node retires a record that its triggers use. The prover does not track retired statements, so it cannot \
+             show that no trigger needs one later. No lemma helps; `verify` checks this in each MODEL."
+            "mommie verify Program.mommie"
+            "proving.md"
+        entry
+            "MOM3208"
+            "waiting for a lemma"
+            "Every obligation of this claim holds, but only given lemmas that have open obligations. Close those first."
+            "mommie prove Program.mommie --lemma Keeps --step Extend"
+            "proof-files.md, Obligations"
+        entry
+            "MOM2701"
+            "proof of another program"
+            "A proof file lies beside its program, has the same base name, and begins with that program's name."
+            "PROOF OF RaftService"
+            "proof-files.md"
+        entry
+            "MOM2702"
+            "NEXT needs a stateful EXTERN"
+            "Only a stateful EXTERN changes the history. For the result of a READS at a history, write snapshot(h)."
+            "NEXT(h, execute(c, op))"
+            "proof-files.md, Histories"
+        entry
+            "MOM2703"
+            "ghost code would affect the program"
+            "Ghost code consists of locals, IFs and assignments to the ghosts of the proof file. Anything else could \
+             change or block a step, and the proof would be about another program."
+            "AFTER Lead @@{ term <- 0; @@}"
+            "proof-files.md, Ghosts"
+        entry
+            "MOM2704"
+            "proof names something that the program lacks"
+            "A site is a transition, a PROCEDURE, INIT, or a FOREACH in one of them, named by its variable. A lemma \
+             without a formula must be an INVARIANT of the program."
+            "LOOP applyUpTo.e AT j : applied == OLD(applied) + j"
+            "proof-files.md"
+        entry
+            "MOM2705"
+            "USING names something that it cannot use"
+            "USING names LEMMAs and corollaries of the proof file, and AT a transition. A corollary may use only the \
+             corollaries before it, so that they cannot prove each other."
+            "LEMMA Keeps : ... USING Current, Conflicts AT Extend"
+            "proof-files.md, Obligations"
     ]

@@ -42,6 +42,7 @@ let private asked (m: Matching) (p: Pattern) : MExpr list =
         | AllOf _ -> slots
 
     (if List.exists ofOwn together then [] else slots)
+    @ Walk.verifierExprs p.Verifier
     @ (Walk.auditorExprs p.Auditor
        @ (p.Fields
           |> List.indexed
@@ -72,8 +73,11 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
             | Set [] -> None
             | set -> Some set
 
+    let verifier =
+        p.Verifier, Walk.verifierExprs p.Verifier |> List.tryHead |> Option.map (expr s)
+
     let show issuer =
-        shown s m.Source p.Record p.Verifier auditors issuer
+        shown s m.Source p.Record verifier auditors issuer
 
     let binderName = p.Binder |> Option.map _.Name
 
@@ -87,7 +91,7 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
         List.exists mentionsOwn (Walk.issuerExprs p.Issuer @ Walk.auditorExprs p.Auditor)
 
     let showAnything () =
-        shown s m.Source p.Record p.Verifier (if recordFirst then None else auditors) None
+        shown s m.Source p.Record verifier (if recordFirst then None else auditors) None
 
     /// The records of one issuer that have to be tried, where it matches alone.
     let tried (issuer: Expr) : Expr =

@@ -88,19 +88,30 @@ let private recordsIn (e: Emission) statements (issuer: Expr option) (mine: bool
     Image(Field(stm, "rec"), [ bound name those ])
 
 /// The records that `issuer`, or anyone, shows through a slot.
-let shown (s: Scope) (source: Source) (record: string) (slot: VerifierSlot) auditors (issuer: Expr option) =
+let shown
+    (s: Scope)
+    (source: Source)
+    (record: string)
+    (slot: VerifierSlot, addressee: Expr option)
+    auditors
+    (issuer: Expr option)
+    =
     let e = s.Emission
 
     match source with
     | Holding statements -> recordsIn e statements issuer (slot = VerifierMe) auditors
     | Facts ->
-        match published e record with
-        | Some statements -> recordsIn e statements issuer false auditors
-        | None -> Set []
+        match published e record, addressee with
+        | Some statements, Some verifier ->
+            let name = e.Names.Fresh "stm"
+            recordsIn e (Filter(bound name statements, isIn verifier (Field(Name name, "to")))) issuer false auditors
+        | Some statements, None -> recordsIn e statements issuer false auditors
+        | None, _ -> Set []
     | Available ->
         let key, preferred =
             match slot with
             | VerifierMe -> "sent " + record, "Sent" + record
+            | Addressee _
             | AnyVerifier -> "seen " + record, "Seen" + record
 
         let by i =

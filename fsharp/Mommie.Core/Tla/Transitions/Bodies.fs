@@ -110,6 +110,7 @@ and private step (s: Statement) (r: Run) : Run =
         let r = settle [ e ] r
         add (Checked(check (expr r.Scope e) "ASSERT failed" em s.Span)) r
     | Retire p -> r |> Retires.evaluate p |> Retires.retire p
+    | Annotation _ -> r
 
 and private branch (condition: MExpr) a b (r: Run) : Run =
     let em = r.Scope.Emission

@@ -12,6 +12,17 @@ open Mommie.Core.Typing.References
 module S = Mommie.Core.Syntax.Tree
 module M = Mommie.Core.Model.Tree
 
+/// Every name that a binder in this scope must differ from.
+let internal namesInScope (ctx: Context) (scope: Scope) : Set<string> =
+    set
+        [
+            yield! scope.Locals.Keys
+            yield! scope.Atoms.Keys
+            yield! ctx.Symbols.Globals.Keys
+            for node in Option.toList scope.Node do
+                yield! node.Names.Keys
+        ]
+
 /// What the call of a named condition stands for.
 let private expanded (ctx: Context) (scope: Scope) (name: S.Name) (call: M.Expr) : M.Expr =
     denied
@@ -22,17 +33,7 @@ let private expanded (ctx: Context) (scope: Scope) (name: S.Name) (call: M.Expr)
         scope.Global
         "A node knows others only by what they publish: use a pattern."
 
-    let visible =
-        set
-            [
-                yield! scope.Locals.Keys
-                yield! scope.Atoms.Keys
-                yield! ctx.Symbols.Globals.Keys
-                for node in Option.toList scope.Node do
-                    yield! node.Names.Keys
-            ]
-
-    match NamedConditions.expand ctx.Conditions visible call with
+    match NamedConditions.expand ctx.Conditions (namesInScope ctx scope) call with
     | Some body -> body
     | None ->
         error
@@ -50,7 +51,7 @@ let private builtins = Mommie.Core.Model.BuiltinTable.names @ [ "!" ]
 let contextualBuiltin (ctx: Context) (scope: Scope) (name: string) : S.Builtin option =
     match scope.Node |> Option.bind (fun n -> n.Names.TryFind name), ctx.Symbols.Globals.TryFind name with
     | Some(NodeFunctionName _, _), _
-    | _, Some((FunctionName _ | ExternName _ | RecordName _), _) -> None
+    | _, Some((FunctionName _ | DefinitionName _ | ExternName _ | RecordName _), _) -> None
     | _ -> Mommie.Core.Syntax.Spelling.contextualBuiltins.TryFind name
 
 /// Calls of FUNCTIONs, EXTERNs and record constructors.
@@ -73,6 +74,7 @@ let call (ctx: Context) (infer: Infer) (scope: Scope) span (name: S.Name) (args:
             |> Seq.choose (fun (n, (g, _)) ->
                 match g with
                 | FunctionName _
+                | DefinitionName _
                 | ExternName _
                 | RecordName _ -> Some n
                 | _ -> None)

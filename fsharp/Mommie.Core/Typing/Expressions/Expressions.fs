@@ -85,7 +85,9 @@ let rec infer (ctx: Context) (scope: Scope) (hint: Type option) (e: S.Expr) : M.
     | S.Call(name, args) ->
         match Calls.contextualBuiltin ctx inner name.Text with
         | Some b -> Builtins.builtin ctx infer' inner hint span b args
-        | None -> Calls.call ctx infer' inner span name args
+        | None ->
+            ProofForms.tryCall ctx infer' inner span name args
+            |> Option.defaultWith (fun () -> Calls.call ctx infer' inner span name args)
     | S.BuiltinCall(b, args) -> Builtins.builtin ctx infer' inner hint span b args
     | S.Unary(S.UnaryOp.Not, a) ->
         let a = expectAs ctx infer' scope TBool " after '!'" a
@@ -102,6 +104,7 @@ let rec infer (ctx: Context) (scope: Scope) (hint: Type option) (e: S.Expr) : M.
         let scope, gs = generators ctx scope what gs
         let body = expectAs ctx infer' scope TBool $" under {what}" body
         made TBool (M.Quantified(q, gs, body))
+    | S.OverStatements(q, p, body) -> infer' scope hint (ProofForms.overStatements ctx scope q p body span)
     | S.Choose(g, body) ->
         let inner, gs = generators ctx inner "CHOOSE" [ g ]
         let body = expectAs ctx infer' inner TBool " under CHOOSE" body

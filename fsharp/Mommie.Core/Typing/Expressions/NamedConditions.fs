@@ -77,7 +77,7 @@ let private apart (taken: Set<string>) (own: string list) : Map<string, string> 
     |> Map.ofList
 
 /// The body with the arguments of a call. A name is substituted; any other argument is evaluated once, by a LET.
-let private applied (taken: Set<string>) (f: Function) (arguments: Expr list) (call: Expr) : Expr =
+let applied (taken: Set<string>) (f: Function) (arguments: Expr list) (call: Expr) : Expr =
     let substituted, bound =
         List.zip f.Parameters arguments
         |> List.partition (fun (p, a) -> a.Node.IsLocal && a.Type = p.Type)

@@ -242,6 +242,18 @@ let typed (ctx: Context) (infer: Infer) (scope: Scope) (p: Plan) : M.Pattern =
             match source.Verifier with
             | S.VerifierMe _ -> M.VerifierMe
             | S.AnyVerifier _ -> M.AnyVerifier
+            | S.Addressee e ->
+                let own =
+                    [
+                        yield! maps
+                        yield! Option.toList p.Issuer |> List.map _.Text
+                        yield! Option.toList p.Binder |> List.map _.Name
+                    ]
+
+                let outer =
+                    forbid own "the verifier is evaluated before any statement is matched" scope
+
+                M.Addressee(expectAs ctx infer outer TPrincipal " as the verifier" e)
         Auditor = auditorSlot ctx infer fieldScope source.Auditor
         Record = source.Record.Text
         Binder = p.Binder

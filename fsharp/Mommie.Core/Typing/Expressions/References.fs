@@ -105,6 +105,9 @@ let identifier (ctx: Context) (scope: Scope) (hint: Type option) (span: Span) (n
                 match Map.tryFind name ctx.Symbols.Globals with
                 | Some(RoleSetName role, _) -> made (TSet(TRole role)) (M.RoleSet role)
                 | Some(ConstantName t, _) -> made t (M.Constant name)
+                | Some(SharedGhost t, _) ->
+                    denied ctx "MOM2212" span $"the GHOST VAR '{name}'" scope.Global "Use constants here."
+                    made t (M.Variable name)
                 | Some(EnumMemberName enum, _) -> made (TEnum enum) (M.EnumMember(enum, name))
                 | Some(g, _) ->
                     let mend =
@@ -112,6 +115,7 @@ let identifier (ctx: Context) (scope: Scope) (hint: Type option) (span: Span) (n
                         | RoleType set -> $"The set of all {name} principals is {set}."
                         | RecordName _
                         | FunctionName _
+                        | DefinitionName _
                         | ExternName _ -> $"Write {name}(...)."
                         | _ -> "Name a value here."
 

@@ -52,9 +52,12 @@ let private target (ctx: Context) (scope: Scope) (name: S.Name) : (Type * bool) 
     | Some(VariableName(t, ghost), _) -> Some(t, ghost)
     | Some(n, _) -> not (describeInNode n)
     | None ->
-        match declared ctx scope name.Text with
-        | Some(what, _) -> not what
-        | None ->
+        match declared ctx scope name.Text, ctx.Symbols.Globals.TryFind name.Text with
+        | _, Some(SharedGhost t, _) ->
+            referGlobal ctx.Reporter ctx.Symbols.Globals name
+            Some(t, true)
+        | Some(what, _), _ -> not what
+        | None, _ ->
             misnamed
                 ctx
                 "MOM2003"
@@ -189,14 +192,23 @@ let private callStatement (ctx: Context) (scope: Scope) (name: S.Name) (args: S.
 
 /// Types statements one after the other; a local is seen by those behind it in its block.
 let rec statements (ctx: Context) (scope: Scope) (body: S.Statement list) : M.Statement list =
+    snd (block ctx scope body)
+
+/// The scope at the end too.
+and private block (ctx: Context) (scope: Scope) (body: S.Statement list) : Scope * M.Statement list =
     ((scope, []), body)
     ||> List.fold (fun (scope, done') s ->
         let scope, node = statement ctx scope s
 
         let typed: M.Statement = { Node = node; Span = s.Span }
         scope, typed :: done')
-    |> snd
-    |> List.rev
+    |> fun (last, typed) -> last, List.rev typed
+
+/// A body with the ghost code that a proof file has for its site.
+and private annotated (ctx: Context) (site: string) (scope: Scope) (body: S.Statement list) : M.Statement list =
+    let before = ctx.Proving.CodeAt true site scope
+    let last, typed = block ctx scope body
+    before @ typed @ ctx.Proving.CodeAt false site last
 
 and private statement (ctx: Context) (scope: Scope) (s: S.Statement) : Scope * M.StatementNode =
     let infer = infer ctx
@@ -252,7 +264,8 @@ and private statement (ctx: Context) (scope: Scope) (s: S.Statement) : Scope * M
     | S.ForEach(name, source, body) ->
         let source, t = loopDomain ctx infer scope source
         let inner, b = bind ctx name "the name of FOREACH" t scope
-        stay (M.ForEach(b, source, statements ctx inner body))
+        let site = $"{ctx.Proving.Owner}.{name.Text}"
+        stay (M.ForEach(b, source, ctx.Proving.InvariantsAt site scope source.Type @ annotated ctx site inner body))
     | S.PublishStatement p -> stay (publish ctx scope s.Span p)
     | S.Emit(output, args) ->
         referNode ctx.Reporter (node scope) output
@@ -284,6 +297,11 @@ and private statement (ctx: Context) (scope: Scope) (s: S.Statement) : Scope * M
     | S.Assert e -> stay (M.Assert(expectAs scope TBool " after ASSERT" e))
     | S.Retire p -> stay (M.Retire(fst (Patterns.single ctx infer PatternNames.Place.Node scope p)))
     | S.CallStatement(name, args) -> stay (callStatement ctx scope name args)
+
+/// Types the body of the transition, PROCEDURE or INIT with this name.
+let bodyOf (ctx: Context) (owner: string) (scope: Scope) (body: S.Statement list) : M.Statement list =
+    ctx.Proving.Owner <- owner
+    annotated ctx owner scope body
 
 /// A procedure whose body is typed, calls of other procedures still in it.
 type Procedure =

@@ -169,13 +169,13 @@ let node (ctx: Context) (n: S.NodeDeclaration) (symbols: NodeSymbols) : M.Node =
                 let typed: Bodies.Procedure =
                     {
                         Parameters = parameterBinders ps signature
-                        Body = Bodies.statements ctx scope body
+                        Body = Bodies.bodyOf ctx name.Text scope body
                     }
 
                 procedures.Add(name, typed)
             | _ -> ()
         | S.Init(body, span) ->
-            let typed = Bodies.statements ctx (bodyScope symbols) body
+            let typed = Bodies.bodyOf ctx "INIT" (bodyScope symbols) body
 
             match initAt with
             | None ->

@@ -191,7 +191,7 @@ let transition (ctx: Context) (node: NodeSymbols) (name: string) (t: S.Transitio
         Where = where
         Unless = unless
         Delay = wait
-        Body = Bodies.statements ctx { scope with Reads = Allowed } (Option.defaultValue [] t.Body)
+        Body = Bodies.bodyOf ctx name { scope with Reads = Allowed } (Option.defaultValue [] t.Body)
         BodyProgram = t.BodyProgram
         Doc = t.Doc
         Span = t.Span

@@ -75,7 +75,9 @@ let visible (ctx: Context) (scope: Scope) : string seq =
             match g with
             | RoleSetName _
             | ConstantName _
+            | SharedGhost _
             | EnumMemberName _ -> Some name
+            | DefinitionName _
             | RoleType _
             | OpaqueTypeName
             | EnumType _
@@ -115,6 +117,8 @@ let typeNames (globals: Map<string, Global * Span>) : string seq =
         | EnumMemberName _
         | ExternName _
         | FunctionName _
+        | SharedGhost _
+        | DefinitionName _
         | DurationName -> None)
     |> Seq.append [ "Bool"; "Int"; "String" ]
 

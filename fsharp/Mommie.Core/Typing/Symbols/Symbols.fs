@@ -25,6 +25,10 @@ type Global =
     | RecordName of Signature
     | FunctionName of result: Type * Signature
     | DurationName
+    /// a ghost of a proof file that belongs to no node
+    | SharedGhost of Type
+    /// a DEFINE of a proof file
+    | DefinitionName of parameters: S.Name list * body: S.Expr
 
 /// What a name that one NODE sees stands for.
 type NodeName =
@@ -63,6 +67,8 @@ let describe (g: Global) =
     | RecordName _ -> "a RECORD"
     | FunctionName _ -> "a FUNCTION"
     | DurationName -> "a DURATION"
+    | SharedGhost _ -> "a shared GHOST VAR"
+    | DefinitionName _ -> "a DEFINE"
 
 /// How a message calls the thing that a name of a NODE stands for.
 let describeInNode (n: NodeName) =
@@ -202,6 +208,27 @@ type Reporter() =
     /// Who wants to know what names stand for; nobody but editors does.
     member val Listener: Listener option = None with get, set
 
+/// The state of the typing of a program together with its proof file.
+[<Sealed>]
+type Proving() =
+    /// The transition, PROCEDURE or INIT whose body is being typed.
+    member val Owner: string = "" with get, set
+
+    /// The annotations for the start (true) or the end of the body at a site, given the scope there.
+    member val CodeAt: bool -> string -> Scope -> M.Statement list = (fun _ _ _ -> []) with get, set
+
+    /// The loop invariants of a site, given the scope around the loop and the type of its collection.
+    member val InvariantsAt: string -> Scope -> Type -> M.Statement list = (fun _ _ _ -> []) with get, set
+
+    /// The typed NODEs, which say who publishes each record to whom. Empty while a program's own NODEs are typed.
+    member val Nodes: M.Node list = [] with get, set
+
+    /// The DEFINEs that are being expanded, innermost first.
+    member val Expanding: string list = [] with get, set
+
+    /// The calls of DEFINEs since the outermost one began.
+    member val Expansions: int = 0 with get, set
+
 /// What collects diagnostics and numbers while a program is typed.
 [<NoEquality; NoComparison>]
 type Context =
@@ -214,6 +241,8 @@ type Context =
         mutable Conditions: Map<string, M.Function>
         /// how many PUBLISH statements were typed so far
         mutable Sites: int
+        /// what only the typing of a proof file needs
+        Proving: Proving
     }
 
     /// The diagnostics found so far.

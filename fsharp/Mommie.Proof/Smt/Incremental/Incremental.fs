@@ -8,7 +8,7 @@ open Mommie.Proof.Ground
 // fsharplint:disable RedundantNewKeyword
 
 /// The limit applies to each check, in the solver's resource units. Memory grows until the session is disposed.
-let start (solver: ISolver) (signature: Signature) (limit: uint32) : IIncremental =
+let start (solver: ISolver) (signature: Signature) (limit: uint32) (seed: uint32) : IIncremental =
     match solver.Launch limit with
-    | Some launched -> new ProcessBackend.Backend(launched, signature)
-    | None -> new NativeBackend.Backend(signature, limit)
+    | Some launched -> new ProcessBackend.Backend(launched, signature, seed)
+    | None -> new NativeBackend.Backend(signature, limit, seed)

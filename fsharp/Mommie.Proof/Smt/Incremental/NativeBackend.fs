@@ -126,7 +126,7 @@ let private guarded (call: unit -> 'a) : 'a =
         raise (SolverException error.Message)
 
 /// One context and solver. Memory grows until it is disposed.
-type Backend(signature: Signature, limit: uint32) =
+type Backend(signature: Signature, limit: uint32, seed: uint32) =
     let terms = guarded (fun () -> new Terms(signature))
     let context = terms.Context
     let solver = Native.Z3_mk_simple_solver context
@@ -140,6 +140,7 @@ type Backend(signature: Signature, limit: uint32) =
         Native.Z3_params_inc_ref(context, options)
         Native.Z3_params_set_uint(context, options, Native.Z3_mk_string_symbol(context, "rlimit"), limit)
         Native.Z3_params_set_bool(context, options, Native.Z3_mk_string_symbol(context, "ctrl_c"), 0uy)
+        Native.Z3_params_set_uint(context, options, Native.Z3_mk_string_symbol(context, "random_seed"), seed)
         // The older simplex is faster on the small difference constraints of these queries.
         Native.Z3_params_set_uint(context, options, Native.Z3_mk_string_symbol(context, "arith.solver"), 2u)
         Native.Z3_solver_set_params(context, solver, options)

@@ -35,7 +35,7 @@ let rec private readValue (bound: Map<string, ModelValue>) (answer: SExpression)
     | Items _ -> unreadable answer
 
 /// Owns the process.
-type Backend(solver: Process, signature: Signature) =
+type Backend(solver: Process, signature: Signature, seed: uint32) =
     // z3 spreads a limit that is set at (push) over all checks in that scope, so it is set around each check instead.
     let limitOn, limitOff =
         match
@@ -47,6 +47,12 @@ type Backend(solver: Process, signature: Signature) =
 
     let pending =
         StringBuilder("(set-option :produce-models true)\n(set-option :produce-unsat-assumptions true)\n")
+            .Append(
+                if seed = 0u then
+                    ""
+                else
+                    $"(set-option :random-seed {seed})\n"
+            )
             .Append(limitOff)
             .Append(preamble signature)
             .Append("(push 1)\n")

@@ -13,7 +13,7 @@ internal static class FmtCommand
         var files = new Argument<string[]>("FILES")
         {
             Description =
-                "Programs (.mommie) and deployments (.deploy); - reads standard input and writes standard output",
+                "Programs (.mommie), proofs (.proof) and deployments (.deploy); - reads standard input and writes standard output",
             HelpName = "FILES",
             Arity = ArgumentArity.OneOrMore,
         };

@@ -25,6 +25,23 @@ internal static class ProveCommand
         {
             Description = "Derive no lemmas: check that the INVARIANTs are inductive as written",
         };
+        var lemmas = new Option<string[]>("--lemma")
+        {
+            Description = "Check only this lemma's own obligations, assuming the others (repeatable)",
+            HelpName = "NAME",
+            DefaultValueFactory = _ => [],
+        };
+        var step = new Option<string?>("--step")
+        {
+            Description = "With --lemma: check only at this transition, or `initially`",
+            HelpName = "NAME",
+        };
+        var noCache = new Option<bool>("--no-cache") { Description = "Check a proof file's unchanged obligations too" };
+        var seed = new Option<uint>("--seed")
+        {
+            Description = "Seed of the solver for written lemmas, to test that a proof is stable",
+            HelpName = "N",
+        };
         var explain = new Option<bool>("--explain")
         {
             Description = "Print the lemmas, where each comes from and what it rests on",
@@ -53,6 +70,10 @@ internal static class ProveCommand
             program,
             invariants,
             noInfer,
+            lemmas,
+            step,
+            noCache,
+            seed,
             explain,
             proofs,
             pages,
@@ -60,6 +81,14 @@ internal static class ProveCommand
             workers,
             solver,
         };
+        command.Validators.Add(result =>
+        {
+            var selects = result.GetResult(lemmas) is { Implicit: false };
+            if (!selects && result.GetResult(step) is not null)
+                result.AddError("--step needs --lemma.");
+            if (selects && result.GetResult(invariants) is { Implicit: false })
+                result.AddError("--lemma and --invariant exclude each other.");
+        });
         command.SetAction(parse =>
             session.Run(
                 parse,
@@ -70,10 +99,13 @@ internal static class ProveCommand
                         session.Files.Read(parse.GetRequiredValue(program)),
                         parse.GetValue(proofs),
                         parse.GetValue(pages),
-                        parse.GetValue(explain),
+                        (parse.GetValue(explain), Caches: !parse.GetValue(noCache)),
                         new ProveOptions
                         {
                             Invariants = parse.GetRequiredValue(invariants),
+                            Lemmas = parse.GetRequiredValue(lemmas),
+                            Step = parse.GetValue(step) ?? "",
+                            Seed = parse.GetValue(seed),
                             Infer = !parse.GetValue(noInfer),
                             TimeLimit = Limit(parse.GetValue(timeLimit)),
                             Workers = (int)Math.Min(parse.GetValue(workers), 1024),
@@ -107,13 +139,27 @@ internal static class ProveCommand
             TraceOutput.Write(session, renderer, Path.Combine(root, report.ProgramName, file.Name), file.Text);
     }
 
+    private static void Remember(
+        Session session,
+        IRenderer renderer,
+        SourceText proof,
+        string? cache,
+        InductionReport report
+    )
+    {
+        if (cache is not null && report.Cache is not null)
+            WrittenProof.TryWrite(session.Files, cache, report.Cache);
+        if (WrittenProof.TryWrite(session.Files, WrittenProof.UsesPath(proof), report.Uses) && renderer.ForPeople)
+            renderer.Line($"wrote {WrittenProof.UsesPath(proof)}");
+    }
+
     private static ExitCode Prove(
         Session session,
         IRenderer renderer,
         SourceText source,
         string? proofs,
         string? pages,
-        bool explain,
+        (bool Explains, bool Caches) mode,
         ProveOptions options
     )
     {
@@ -121,11 +167,18 @@ internal static class ProveCommand
         Files.ExpectWritableDirectory(proofs);
         Files.ExpectWritableDirectory(pages);
 
+        var proof = WrittenProof.Attach(session.Files, source, options).Proof;
+        var cache = proof is not null && mode.Caches ? WrittenProof.CachePath(proof, session.Terminal.Variable) : null;
+        // A certificate needs every obligation.
+        options.Cache = proofs is null ? WrittenProof.ReadCache(cache) : "";
+
         VerifyReport report;
         using (var progress = new ProgressLine(session.Terminal))
             report = Verifier.Prove(source, options, progress, session.Terminal.Interrupted);
 
-        renderer.Verification(report, verbose: explain);
+        renderer.Verification(report, verbose: mode.Explains);
+        if (proof is not null && report.Induction is { Obligations.Count: > 0 } induction)
+            Remember(session, renderer, proof, cache, induction);
         if (proofs is not null)
             WriteProofs(session, renderer, proofs, report);
         if (pages is not null)

@@ -96,6 +96,10 @@ internal static class VerifyCommand
         {
             Description = "Also prove the invariants for every size, as `mommie prove` does",
         };
+        var lemmas = new Option<bool>("--lemmas")
+        {
+            Description = "Check the INVARIANTs and the proof file's lemmas in each MODEL, running its ghost code",
+        };
         var timeLimit = ProveCommand.TimeLimit();
         var plan = new PlanOutput();
 
@@ -122,6 +126,7 @@ internal static class VerifyCommand
             checkpoint,
             resume,
             noModels,
+            lemmas,
             noAdvice,
             all,
             strict,
@@ -185,7 +190,8 @@ internal static class VerifyCommand
                                     Solver = parse.GetValue(plan.Solver) ?? "",
                                 }
                                 : null,
-                        }
+                        },
+                        parse.GetValue(lemmas)
                     )
             )
         );
@@ -203,7 +209,8 @@ internal static class VerifyCommand
         bool whole,
         bool verbose,
         PlanOrder? plan,
-        VerifyOptions options
+        VerifyOptions options,
+        bool checksLemmas
     )
     {
         if ((options.Checkpoint.Length > 0 || options.Resume.Length > 0) && options.Models.Count != 1)
@@ -214,6 +221,10 @@ internal static class VerifyCommand
                 "Name the MODEL with --model."
             );
         var source = session.Files.Read(path);
+        if (options.Prove is { } prove)
+            WrittenProof.Attach(session.Files, source, prove);
+        if (checksLemmas)
+            options.Lemmas = session.Files.Read(Path.ChangeExtension(path, ".proof"));
         var deployments =
             named.Length > 0
                 ? named.Select(session.Files.Read).ToList()

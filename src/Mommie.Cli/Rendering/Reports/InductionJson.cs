@@ -31,6 +31,24 @@ internal static class InductionJson
             json.WriteNull("noErrors");
         }
 
+        if (report.Retire is { } retire)
+        {
+            json.WriteStartObject("retire");
+            WriteClaim(json, retire);
+            json.WriteEndObject();
+        }
+
+        List(
+            json,
+            "openLemmas",
+            report.OpenLemmas,
+            claim =>
+            {
+                json.WriteString("name", claim.Invariant);
+                WriteClaim(json, claim);
+            }
+        );
+        List(json, "lemmaObligations", report.Obligations, o => WriteObligation(json, o));
         json.WriteString("solver", report.Solver);
     }
 
@@ -45,12 +63,24 @@ internal static class InductionJson
         json.WriteString("code", claim.Obstacle?.Code ?? claim.Run?.Violation.Code);
         json.WriteString("reason", claim.Obstacle?.Message ?? claim.Run?.Violation.Message);
         List(json, "approximations", claim.Approximations, d => WriteDiagnostic(json, d));
+        Strings(json, "waitsFor", claim.WaitsFor);
+        List(json, "open", claim.Open, o => WriteObligation(json, o));
         if (claim.Run is { } run)
             WriteRun(json, run);
         else if (claim.Counterexample is { } step)
             WriteStep(json, step);
         else
             json.WriteNull("counterexample");
+    }
+
+    private static void WriteObligation(Utf8JsonWriter json, LemmaObligation obligation)
+    {
+        json.WriteString("lemma", obligation.Lemma);
+        json.WriteString("step", obligation.Step);
+        json.WriteString("status", obligation.Status);
+        Strings(json, "lemmas", obligation.Lemmas);
+        if (obligation.Counterexample is { } step)
+            WriteStep(json, step);
     }
 
     private static void WriteLemma(Utf8JsonWriter json, LemmaReport lemma)

@@ -8,6 +8,12 @@ internal sealed class InductionText(TextWriter output, Style style, DiagnosticTe
     /// <summary>One row per claim.</summary>
     internal void WriteVerdicts(InductionReport report)
     {
+        if (report.IsPartial)
+        {
+            WriteObligations(report.Obligations);
+            return;
+        }
+
         var table = new Table("INVARIANT", "verdict", "lemmas", "seconds>", "confirmed by");
         foreach (var claim in report.Claims)
         {
@@ -15,7 +21,10 @@ internal sealed class InductionText(TextWriter output, Style style, DiagnosticTe
             table.Add(
                 [
                     ClaimFindings.Name(claim),
-                    isProved ? "proved for every size" : Words.Of(claim.Verdict),
+                    isProved ? "proved for every size"
+                    : claim.WaitsFor.Count > 0
+                        ? $"waiting for {string.Join(", ", claim.WaitsFor.Take(3))}{(claim.WaitsFor.Count > 3 ? ", ..." : "")}"
+                    : Words.Of(claim.Verdict),
                     isProved ? LemmaCount(claim.Lemmas) : "",
                     Words.Seconds(claim.Seconds),
                     isProved ? string.Join(", ", claim.ConfirmedBy.DefaultIfEmpty("none")) : "",
@@ -68,8 +77,11 @@ internal sealed class InductionText(TextWriter output, Style style, DiagnosticTe
     internal void WriteUndecided(Diagnostic obstacle, ClaimReport claim)
     {
         diagnostics.Write(obstacle);
-        if (claim.Counterexample is { } counterexample)
+        if (claim.Open is [] or [{ Counterexample: not null }] && claim.Counterexample is { } counterexample)
             Write(counterexample);
+        else
+            foreach (var open in claim.Open)
+                Write(open);
         foreach (var approximation in claim.Approximations)
             diagnostics.Write(approximation);
         output.WriteLine();
@@ -82,6 +94,26 @@ internal sealed class InductionText(TextWriter output, Style style, DiagnosticTe
         foreach (var line in text.TrimEnd('\n').Split('\n'))
             output.WriteLine($"    {Words.Printable(line)}");
         output.WriteLine();
+    }
+
+    private void WriteObligations(IReadOnlyList<LemmaObligation> obligations)
+    {
+        var table = new Table("LEMMA", "step", "verdict", "uses");
+        foreach (var o in obligations)
+            table.Add(
+                [o.Lemma, o.Step, o.Status, o.IsOpen ? "" : string.Join(", ", o.Lemmas)],
+                2,
+                o.IsOpen ? style.Doubtful : style.Good
+            );
+        table.Write(output, style);
+    }
+
+    private void Write(LemmaObligation open)
+    {
+        var busiest = open.Lemmas.Count == 0 ? "" : $"; most instances: {string.Join(", ", open.Lemmas)}";
+        output.WriteLine($"  {(open.Step == "" ? open.Lemma : open.Step)}: {open.Status}{busiest}");
+        if (open.Counterexample is { } counterexample)
+            Write(counterexample);
     }
 
     private void Write(InductionCounterexample counterexample)

@@ -16,6 +16,31 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
     /// <summary>What the prover left out.</summary>
     internal static IEnumerable<ReportFact> Of(InductionReport induction)
     {
+        if (induction.Obligations.Count > 0)
+            yield return new(
+                "obligations",
+                string.Join(
+                    ", ",
+                    induction
+                        .Obligations.CountBy(o =>
+                            o.IsOpen ? "open"
+                            : o.Status == "holds" ? "checked"
+                            : o.Status
+                        )
+                        .Select(n => $"{n.Value} {n.Key}")
+                )
+            );
+        if (induction.IsPartial)
+        {
+            yield return new("not attempted", "the other obligations, so nothing is proved yet");
+            yield break;
+        }
+
+        if (induction.Claims.Any(c => c.Verdict == ProofVerdict.Proved))
+            yield return new(
+                "scope",
+                "the proofs are of the program; generated code, the runtime and cryptography are only tested"
+            );
         if (induction.NoErrors is null)
             yield return new(
                 "not attempted",

@@ -29,11 +29,11 @@ let private maxPrincipals = 3
 let rec private search (program: Program) (invariants: string list) (model: Model) : Goal list * bool =
     let result = Checker.check unreduced program { model with Check = invariants }
 
-    match refutes model result with
+    match refutes program model result with
     | Some(Goal.Invariant name as goal) ->
         let others, isExhausted = search program (List.except [ name ] invariants) model
         goal :: others, isExhausted
-    | Some Goal.NoErrors -> [ Goal.NoErrors ], false
+    | Some other -> [ other ], false
     | None -> [], result.Verdict = Verdict.Holds
 
 /// Every invariant of the program, and the absence of errors.

@@ -311,6 +311,7 @@ type Executor(evaluator: Evaluator, invariant: State -> Formula) =
         | Assert e -> assume state (evaluator.Formula(state, normal e))
         | CallExtern _
         | Emit _
+        | Annotation _
         | Retire _ -> state
 
     and branch (state: State) (condition: Formula) (yes: Statement list) (no: Statement list) : State =

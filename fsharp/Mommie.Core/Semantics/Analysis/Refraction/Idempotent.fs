@@ -76,6 +76,7 @@ let idempotent (isDefined: string -> bool) (node: Node) (t: Transition) =
                     None
             | Assert e -> if fixedly e then names else None
             | Retire _ -> None
+            | Annotation _ -> None
 
     let retired =
         Walk.nodeStatements node

@@ -22,6 +22,7 @@ let rec harmless (s: Statement) =
     | LocalExtern _
     | CallExtern _
     | Assert _
+    | Annotation _
     | Retire _ -> false
     | PublishStatement p -> total p.Verifiers && total p.Auditors && total p.Record
     | Emit(_, es) -> List.forall total es

@@ -374,6 +374,28 @@ type Compiler(world: World) =
     member private this.Extern(name: string) =
         program.Externs |> List.find (fun (e: Extern) -> e.Name = name)
 
+    /// A proof's call at a given history. It chooses no result, so one that no node has chosen is undefined.
+    member private this.AtHistory(declared: Extern, call: Expr, history: Code, args: Code[]) : Code =
+        let answer = this.Meant(declared, call.Span)
+        let kind = world.Plan.Answers[declared.Name]
+
+        fun ctx ->
+            let before, values = history ctx, args |> Array.map (fun a -> a ctx)
+            let name = ofString declared.Name
+
+            if call.Type = Proofs.historyType then
+                if kind.IsDefined then
+                    before
+                else
+                    ofSeq [| yield! before.Items; tuple [| name; yield! values |] |]
+            elif
+                (kind.IsChoice || kind.IsInterpreted && isTrue ctx.State[Place.adversarial])
+                && isAbsent (ctx.State.Answer(tuple [| name; before; tuple values |]))
+            then
+                noValue ErrorKind.OutsideUniverse call.Span $"no node has called {declared.Name} at this history"
+            else
+                answer ctx (Some before) values
+
     /// The history of the local node's stateful calls.
     member _.History(ctx: Context) =
         if not (obj.ReferenceEquals(ctx.Instance, null)) && ctx.Instance.History >= 0 then
@@ -415,6 +437,7 @@ type Compiler(world: World) =
             match world.ByName.TryGetValue name with
             | true, v -> constant v
             | _ -> fun _ -> noValue ErrorKind.InvalidModel span (sprintf "no principal %s in this MODEL" name)
+        | OpaqueAtom(Proofs.History, Proofs.NoHistory) when program.Proof.IsSome -> constant emptySeq
         | OpaqueAtom(t, name) ->
             match
                 Map.tryFind t world.Carriers
@@ -441,6 +464,9 @@ type Compiler(world: World) =
                     else
                         v
             | _ -> fun ctx -> ctx.Frame[slot]
+        | Variable name when world.SharedAt.ContainsKey name ->
+            let place = world.SharedAt[name]
+            fun ctx -> ctx.State[place]
         | Variable name ->
             match scope.Node with
             | Some n ->
@@ -480,6 +506,8 @@ type Compiler(world: World) =
             let answer = this.Answer(this.Extern name, span)
             let args = all args
             fun ctx -> answer ctx None (args |> Array.map (fun a -> a ctx))
+        | CallReads(name, history :: args) when args.Length = (this.Extern name).Parameters.Length ->
+            this.AtHistory(this.Extern name, e, compile history, all args)
         | CallReads(name, args) ->
             let answer = this.Answer(this.Extern name, span)
             let args = all args

@@ -68,6 +68,59 @@ let private retirable (node: Node) (p: Pattern) : Source =
     else
         Source.Available
 
+/// Runs a part of a proof. It sees the statements that were published before the step, and its errors have its own span.
+let private annotation (world: World) (span: Span) (what: string) (action: Action) : Action =
+    fun ctx ->
+        let now = ctx.State
+        ctx.State <- View.WithEarlierPool(world, now, ctx.Before)
+
+        try
+            try
+                action ctx
+            with NoValue(_, message, kind) ->
+                noValue kind span $"in {what}: {message}"
+        finally
+            ctx.State <- now
+
+/// For a FOREACH with this body: what keeps the values on entry, and what checks its invariants, given the items visited.
+let private loopChecks
+    (compiler: Compiler)
+    (scope: Scope)
+    (body: Statement list)
+    : (Action * (Value[] -> Action)) list =
+    [
+        for s in body do
+            match s.Node with
+            | Annotation(Maintains invariant) ->
+                let olds =
+                    [ for name, e in invariant.Olds -> scope.Slot name, compiler.Expr scope e ]
+
+                let kept =
+                    [ for name, _ in invariant.Olds -> scope.Slot $"{name} of {invariant.Label}" ]
+
+                let index, holds =
+                    scope.Slot invariant.Visited.Name, compiler.Expr scope invariant.Maintained
+
+                let enter (ctx: Context) : unit =
+                    List.iter2 (fun slot (_, code: Code) -> ctx.Frame[slot] <- code ctx) kept olds
+
+                let check (visited: Value[]) : Action =
+                    annotation compiler.World s.Span $"LOOP {invariant.Label}" (fun ctx ->
+                        List.iter2 (fun saved (slot, _) -> ctx.Frame[slot] <- ctx.Frame[saved]) kept olds
+
+                        ctx.Frame[index] <-
+                            if invariant.Visited.Type.IsTInt then
+                                ofInt visited.LongLength
+                            else
+                                set visited
+
+                        if not (isTrue (holds ctx)) then
+                            raise (AssertFails(s.Span, invariant.Maintained)))
+
+                enter, check
+            | _ -> ()
+    ]
+
 /// Compiles the statements of one body.
 let rec compile (compiler: Compiler) (scope: Scope) (body: Statement list) : Action =
     let actions = body |> List.map (statement compiler scope) |> Array.ofList
@@ -149,6 +202,17 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
     let variable name =
         scope.Node.Value.Node.Variables |> List.findIndex (fun v -> v.Name = name)
 
+    // A proof's HISTORY is a copy of the node's history.
+    let mirroring (action: Action) : Action =
+        if Proofs.adds world.Program scope.Node.Value.Node.Role Proofs.History then
+            let i = variable Proofs.History
+
+            fun ctx ->
+                action ctx
+                ctx.State[ctx.Base + i] <- compiler.History ctx
+        else
+            action
+
     match s.Node with
     | LocalValue(b, e) ->
         let e = expr e
@@ -157,10 +221,18 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
     | LocalExtern(b, f, args) ->
         let call = call compiler scope f args s.Span
         let slot = scope.Slot b.Name
-        fun ctx -> ctx.Frame[slot] <- call ctx
+        mirroring (fun ctx -> ctx.Frame[slot] <- call ctx)
     | CallExtern(f, args) ->
         let call = call compiler scope f args s.Span
-        fun ctx -> call ctx |> ignore
+        mirroring (fun ctx -> call ctx |> ignore)
+    | Assign(x, e) when world.SharedAt.ContainsKey x ->
+        let e = expr e
+        fun ctx -> ctx.State[world.SharedAt[x]] <- e ctx
+    | AssignAt(x, k, e) when world.SharedAt.ContainsKey x ->
+        let place, k, e = world.SharedAt[x], expr k, expr e
+        fun ctx -> ctx.State[place] <- put ctx.State[place] (k ctx) (e ctx)
+    | Annotation(GhostCode code) -> annotation world s.Span "ghost code" (compile compiler scope code)
+    | Annotation(Maintains _) -> ignore
     | Assign(x, e) ->
         let i = variable x
         let e = expr e
@@ -190,15 +262,23 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
 
         let source = expr source
         let slot = scope.Slot b.Name
+        let checks = loopChecks compiler scope inner
         let inner = compile compiler scope inner
 
         fun ctx ->
             let items = (source ctx).Items
 
+            for enter, _ in checks do
+                enter ctx
+
             let run (items: Value[]) =
-                for item in items do
-                    ctx.Frame[slot] <- item
-                    inner ctx
+                for count in 0 .. items.Length do
+                    for _, check in checks do
+                        check (Array.take count items) ctx
+
+                    if count < items.Length then
+                        ctx.Frame[slot] <- items[count]
+                        inner ctx
 
             if isOrdered || items.Length < 2 then
                 run items

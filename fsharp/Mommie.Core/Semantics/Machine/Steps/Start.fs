@@ -393,6 +393,13 @@ let initialIn (ctx: Context) (started: Started) (placements: (Value * Value) lis
 
             i, scope, codes)
 
+    let sharedGhosts: (int * Scope * Code) list =
+        [
+            for ghost in Mommie.Core.Model.Proofs.shared world.Program do
+                let scope = Scope None
+                world.SharedAt[ghost.Name], scope, started.Compiler.Expr scope ghost.Initial
+        ]
+
     let pures =
         plan.PureChoices
         |> List.map (fun name ->
@@ -470,6 +477,10 @@ let initialIn (ctx: Context) (started: Started) (placements: (Value * Value) lis
                             ctx.Base <- i.Base
                             ctx.Frame <- Array.zeroCreate (max scope.Size 1)
                             codes |> Array.iteri (fun k code -> s[i.Base + k] <- code ctx)
+
+                    for place, scope, code in sharedGhosts do
+                        ctx.Frame <- Array.zeroCreate (max scope.Size 1)
+                        s[place] <- code ctx
 
                     if isOpening s then
                         visit s)

@@ -160,6 +160,8 @@ type World =
         Counters: CounterPlaces
         /// the place of the position in the scripts of a resolved START (see `Openings`), or -1
         StageAt: int
+        /// the places of a proof's shared ghosts
+        SharedAt: Map<string, int>
         /// the number of components of a state that count; behind them stand the statements retired, where the program has RETIRE
         Counted: int
         /// the number of all components
@@ -252,6 +254,8 @@ let make (plan: Plan) : World =
     let earlyAt = if Timeouts.allowsEarly plan then take () else -1
     let counters = placeCounters take plan
     let stageAt = if (Openings.resolution model).IsSome then take () else -1
+
+    let sharedAt = Map [ for ghost in Proofs.shared program -> ghost.Name, take () ]
 
     let queued input =
         match plan.Live with
@@ -363,6 +367,7 @@ let make (plan: Plan) : World =
         EarlyAt = earlyAt
         Counters = counters
         StageAt = stageAt
+        SharedAt = sharedAt
         Counted = counted
         Size = next
         Retires = retires

@@ -18,7 +18,7 @@ let private names: P<Name list> = commas1 name
 let private never (_: Stream) = false
 
 /// `p` with the doc comment before it and the span of its tokens.
-let private documented (p: P<'a>) (make: 'a -> string list -> Span -> 'b) : P<'b> =
+let documented (p: P<'a>) (make: 'a -> string list -> Span -> 'b) : P<'b> =
     fun s ->
         let start = index s
         let reply = p s

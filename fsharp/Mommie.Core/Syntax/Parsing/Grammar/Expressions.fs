@@ -42,12 +42,27 @@ let generator: P<Generator> =
 /// `f(a, b)`'s arguments.
 let args: P<Expr list> = parenthesised expr
 
+let private patternOver (isPublished: bool) : P<Pattern> =
+    fun s ->
+        let outer = s.UserState.AllowsAddressee
+        s.UserState.AllowsAddressee <- isPublished
+        let reply = pattern s
+        s.UserState.AllowsAddressee <- outer
+        reply
+
 let private prefixForm: P<ExprNode> =
     let colon = token ':'
 
     let quantified word quantifier =
-        keyword word >>. commas1 generator .>> colon .>>. inner
-        |>> fun (generators, e) -> Quantified(quantifier, generators, e)
+        let overSets =
+            commas1 generator .>> colon .>>. inner
+            |>> fun (generators, e) -> Quantified(quantifier, generators, e)
+
+        let overStatements =
+            patternOver true .>> colon .>>. inner
+            |>> fun (p, e) -> OverStatements(quantifier, p, e)
+
+        keyword word >>. fun s -> if peek s = '[' then overStatements s else overSets s
 
     choice
         [
@@ -155,10 +170,10 @@ let private mapForm: P<ExprNode> =
     >>. token '{'
     >>. choice [ token '}' >>% MapLiteral []; (entry >>= rest) .>> token '}' ]
 
-let private knownForm: P<ExprNode> = keyword "KNOWN" >>. pattern |>> Known
+let private knownForm: P<ExprNode> = keyword "KNOWN" >>. patternOver false |>> Known
 
 let private publishedForm: P<ExprNode> =
-    keyword "PUBLISHED" >>. pattern |>> Published
+    keyword "PUBLISHED" >>. patternOver true |>> Published
 
 let private builtins: Map<string, P<ExprNode>> =
     Mommie.Core.Syntax.Spelling.reservedBuiltins

@@ -106,6 +106,8 @@ let private verifier: P<VerifierSlot> =
         elif peek s = '_' then
             s.Skip()
             Reply(AnyVerifier span)
+        elif s.UserState.AllowsAddressee then
+            (setExpr |>> Addressee) s
         else
             let start = index s
             let reply = setExpr s
@@ -228,13 +230,24 @@ let private lineBeginsStable (s: Stream) : bool =
 
     beginsStable s && line -1 < line 0 && line 0 = line 1
 
+/// Whether an item of a proof file, or of one of its NODEs, begins with a word that programs do not reserve.
+let beginsProofItem (s: Stream) : bool =
+    s.UserState.IsProof
+    && List.contains (peekText s) [ "LEMMA"; "COROLLARY"; "DEFINE"; "USING"; "LOOP"; "BEFORE" ]
+
 let private patternBody: P<PatternBody> =
     fun s ->
         if peek s = '(' then
             (parenthesised right |>> Positional) s
         else
             let binder =
-                if beginsEvery s || beginsReachable s || beginsScenario s || lineBeginsStable s then
+                if
+                    beginsEvery s
+                    || beginsReachable s
+                    || beginsScenario s
+                    || lineBeginsStable s
+                    || beginsProofItem s
+                then
                     Reply(None)
                 else
                     (opt name) s

@@ -64,6 +64,10 @@ type State(source: Source, report: Report) =
     member val Arrows: bool[] = [||] with get, set
     /// texts that one diagnostic is about, so that no other one is told within them
     member val Whole = ResizeArray<Span>()
+    /// whether the text is a proof file, which reserves further words
+    member val IsProof: bool = false with get, set
+    /// whether the pattern being read may name a principal as its verifier
+    member val AllowsAddressee: bool = false with get, set
     /// the token before which a `;` was last missed
     member val LastSemicolon = -1 with get, set
 

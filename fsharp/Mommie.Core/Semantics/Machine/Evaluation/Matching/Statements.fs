@@ -30,6 +30,10 @@ type Statements(request: Request, conditions: Conditions) =
     let record = request.Pattern.Record
     let wantsMine = conditions.WantsMine
 
+    let addressee: Code list =
+        Mommie.Core.Model.Walk.verifierExprs request.Pattern.Verifier
+        |> List.map (request.Compiler.Expr request.Scope)
+
     let tracked =
         match request.Source with
         | Source.Held -> request.Scope.Node.Value.Tracked |> List.findIndex ((=) record)
@@ -67,6 +71,7 @@ type Statements(request: Request, conditions: Conditions) =
         (ctx: Context, issuers: Value, auditors: Value, fields: struct (int * Value)[], next: Candidate -> bool)
         =
         let state = ctx.State
+        let verifier = if addressee.IsEmpty then absent else addressee.Head ctx
 
         match request.Source, ctx.World.PublishedAt.TryGetValue record with
         | Source.Held, _ ->
@@ -101,6 +106,8 @@ type Statements(request: Request, conditions: Conditions) =
                 && published ctx issuers state[place] isOnlyIssuer next)
         | Source.Published, (true, place) ->
             let isUsable s =
-                not (state.IsByzantine(Pool.issuer s)) && Pool.covers (Pool.auditors s) auditors
+                not (state.IsByzantine(Pool.issuer s))
+                && Pool.covers (Pool.auditors s) auditors
+                && (isAbsent verifier || contains (Pool.verifiers s) verifier)
 
             published ctx issuers state[place] isUsable next

@@ -1,0 +1,175 @@
+/// What a FOREACH does to the variables that it writes.
+module internal Mommie.Induction.Loops
+
+open Mommie.Core.Model
+open Mommie.Core.Model.Tree
+open Mommie.Induction.Terms
+open Mommie.Induction.Formulas
+open Mommie.Induction.Values
+open Mommie.Induction.Context
+
+type private BinaryOp = Mommie.Core.Syntax.Tree.BinaryOp
+
+/// The statements and all those inside them, ghost code included.
+let rec statementsOf (body: Statement list) : Statement list =
+    [
+        for statement in Walk.statements body do
+            match statement.Node with
+            | Annotation(GhostCode code) -> yield! statementsOf code
+            | _ -> yield statement
+    ]
+
+/// The variable that a statement writes. A call of an EXTERN writes the history, if there is one.
+let writtenBy (env: Env) (statement: Statement) : string option =
+    match statement.Node with
+    | Assign(name, _)
+    | AssignAt(name, _, _) -> Some name
+    | LocalExtern _
+    | CallExtern _ -> historyOf env |> Option.map (fun _ -> Proofs.History)
+    | _ -> None
+
+/// `e` of `x <- x UNION e`.
+let addedTo (name: string) (value: Expr) : Expr option =
+    match value.Node with
+    | Binary(BinaryOp.Union, { Node = Variable target }, added) when target = name -> Some added
+    | _ -> None
+
+let private writesTo (env: Env) (body: Statement list) (name: string) : Statement list =
+    statementsOf body |> List.filter (writtenBy env >> (=) (Some name))
+
+/// A loop's only write to the variable is an assignment, and it reads the variable nowhere but in `x <- x UNION e`.
+let isAccumulator (env: Env) (node: Node) (body: Statement list) (name: string) : bool =
+    let expressions =
+        Walk.visited (fun visitor -> List.iter (Walk.statement visitor) body)
+
+    let readsIndirectly (e: Expr) : bool =
+        match e.Node with
+        | NodeVariable(_, _, other) -> other = name
+        | CallNodeFunction _ -> (Reads.atNode node [ e ]).Contains(Reads.Source.Variable name)
+        | _ -> false
+
+    let direct =
+        expressions |> List.filter (fun e -> e.Node = Variable name) |> List.length
+
+    not (List.exists readsIndirectly expressions)
+    && match writesTo env body name with
+       | [ { Node = Assign(_, value) } ] when (addedTo name value).IsSome -> direct = 1
+       | [ { Node = Assign _ | AssignAt _ } ] -> direct = 0
+       | _ -> false
+
+/// The constant that every iteration adds to the variable, if nothing else in the loop writes it.
+let private strideOf (env: Env) (body: Statement list) (name: string) : int64 option =
+    let isCounter (e: Expr) : bool = e.Node = Variable name
+
+    match writesTo env body name with
+    | [ {
+            Node = Assign(_, { Node = Binary(op, a, b) })
+        } as only ] when body |> List.exists (fun top -> obj.ReferenceEquals(top, only)) ->
+        match op, a.Node, b.Node with
+        | BinaryOp.Add, _, IntLiteral stride when isCounter a -> Some stride
+        | BinaryOp.Add, IntLiteral stride, _ when isCounter b -> Some stride
+        | BinaryOp.Subtract, _, IntLiteral stride when isCounter a && stride > 0L -> Some -stride
+        | _ -> None
+    | _ -> None
+
+/// The value of a variable that carries values between iterations, after `count` of them if the loop is ordered. A counter is
+/// exact, and a map that is only assigned at keys keeps those it had. The rest is arbitrary.
+let carried
+    (env: Env)
+    (loop: Statement, body: Statement list)
+    (count: Term option)
+    (name: string, entry: Value)
+    : Value =
+    let unknown () : Value =
+        let construct = $"{name}, which this FOREACH reads or writes more than once"
+
+        if (Proofs.invariantsOf body).IsEmpty then
+            Scalar(approximate env loop.Span construct (sortOfValue entry))
+        else
+            Scalar(arbitrary env (sortOfValue entry))
+
+    match count, strideOf env body name with
+    | Some iterations, Some stride -> Scalar(add (termOf entry) (scale stride iterations))
+    | _ when writesTo env body name |> List.forall _.Node.IsAssignAt ->
+        let later, keys = unknown (), domainOf entry
+        Entries(lambda "k" keys.Parameter.Sort (fun k -> disj [ keys.At k; (domainOf later).At k ]), valuesOf later)
+    | _ -> unknown ()
+
+/// That the invariant is defined and true. `entry` is the environment before the loop.
+let private holds (entry: Env) (env: Env) (visited: Value) (invariant: LoopInvariant) : Term =
+    let log = Log env.Log.NextUnknown
+
+    let olds =
+        [ for name, read in invariant.Olds -> name, Expressions.translate entry read ]
+
+    let inner =
+        binding
+            ((invariant.Visited.Name, visited) :: olds)
+            { env with
+                Log = log
+                Path = []
+                IsQuiet = false
+            }
+
+    let value = Expressions.formula inner invariant.Maintained
+    env.Log.Approximations.AddRange log.Approximations
+
+    conj
+        [
+            for o in log.Obligations do
+                forall (List.except env.Scope o.Variables) (implies o.Path o.Condition)
+            value
+        ]
+
+/// That a ghost's value is one of its type.
+let hasType (program: Program) (declared: Types.Type) (value: Value) : Term =
+    let typed = Background.wellTyped program
+
+    match declared with
+    | Types.TSet item -> everyMember (domainOf value) (typed item)
+    | Types.TSeq item -> everyMember (domainOf value) ((valuesOf value).At >> typed item)
+    | Types.TMap(key, item) ->
+        everyMember (domainOf value) (fun k -> conj [ typed key k; typed item ((valuesOf value).At k) ])
+    | other -> typed other (termOf value)
+
+/// What a loop maintains, given the environment at some point and what has been visited by then.
+type Maintenance =
+    {
+        Name: string
+        At: Mommie.Core.Text.Span
+        Holds: Env -> Value -> Term
+    }
+
+/// The loop's written invariants. If it carries ghosts of the proof file, the first says that they keep their types.
+let maintenanceOf
+    (entry: Env)
+    (node: Node)
+    (loop: Statement, body: Statement list)
+    (carried: string list)
+    : Maintenance list =
+    let ghosts =
+        Proofs.shared entry.Program
+        @ List.filter (fun (v: Variable) -> Proofs.adds entry.Program node.Role v.Name) node.Variables
+        |> List.filter (fun ghost -> List.contains ghost.Name carried)
+
+    let typed (env: Env) (_: Value) : Term =
+        conj
+            [
+                for ghost in ghosts -> hasType env.Program ghost.Type env.Variables[ghost.Name]
+            ]
+
+    [
+        if typed entry (Scalar yes) <> yes then
+            yield
+                {
+                    Name = Outcome.LoopGhostTypes
+                    At = loop.Span
+                    Holds = typed
+                }
+        for invariant in Proofs.invariantsOf body ->
+            {
+                Name = invariant.Label
+                At = invariant.Maintained.Span
+                Holds = fun env visited -> holds entry env visited invariant
+            }
+    ]

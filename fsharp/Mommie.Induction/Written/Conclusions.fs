@@ -1,0 +1,237 @@
+/// Turns checked obligations into verdicts. A goal is proved only if everything that it rests on is, and passes the final check.
+module internal Mommie.Induction.Written.Conclusions
+
+open System
+open Mommie.Induction
+open Mommie.Induction.Outcome
+open Mommie.Induction.TransitionSystem
+open Mommie.Induction.Sessions
+open Mommie.Induction.Instantiation
+open Mommie.Induction.Candidates
+open Mommie.Induction.Written.Goals
+open Mommie.Induction.Written.Checking
+
+let private claimOf (goal: Goal) : Claim =
+    if goal.Title = NoErrorsName then
+        Claim.NoErrors
+    else
+        Claim.Invariant goal.Title
+
+/// The name of the goal for a claim.
+let titleOf (claim: Claim) : string =
+    match claim with
+    | Claim.Invariant name -> name
+    | Claim.NoErrors -> NoErrorsName
+
+/// `explaining` runs its argument under the time limit for one counterexample.
+[<Sealed>]
+type Reporter
+    (
+        sessions: Session list,
+        catalogue: Catalogue,
+        checker: Checker,
+        consistency: Certificates.Section,
+        maxCounterexamples: int,
+        explaining: (unit -> Counterexample option) -> Counterexample option
+    ) =
+    let problem: Problem = sessions.Head.Problem
+    let mutable explained: int = 0
+
+    let resultOf (task: Task) : ObligationResult =
+        {
+            Lemma = task.Goal
+            Step = task.StepName
+            Status = (checker.OutcomeOf task).Status
+        }
+
+    /// Each goal's own script, and why the solver rejects it, if it does.
+    let scripts: Lazy<Map<string, Script * string option>> =
+        let final (_: Session) (goal: Goal) : string * (Script * string option) =
+            let sections = goal.Tasks |> List.collect (checker.OutcomeOf >> _.Sections)
+
+            let script =
+                Certificates.scriptOf problem.Signature (if sections.IsEmpty then [] else consistency :: sections)
+
+            let objection =
+                if sections.IsEmpty then
+                    None
+                else
+                    Certificates.objection (Mommie.Proof.Solver.until problem.Stop problem.Solver) script
+
+            goal.Title, (script, objection)
+
+        lazy (Map(mapOn sessions final checker.Goals))
+
+    let isSound (goal: Goal) : bool =
+        not (checker.IsOpen goal) && (snd scripts.Value[goal.Title]).IsNone
+
+    let impossibleSteps: Lazy<string list> =
+        let proved =
+            lazy
+                (checker.Goals
+                 |> List.filter (checker.Closure >> List.forall isSound)
+                 |> List.choose (_.Title >> catalogue.Hypothesis))
+
+        let isImpossible (session: Session) (step: Step) : bool =
+            let resources =
+                [
+                    Guessed(Structures.Guessing.Matches, 1)
+                    Hypotheses(6, fun _ -> proved.Value)
+                ]
+
+            (ask
+                session
+                { question step.Guard resources with
+                    Rounds = 8
+                    Preferred = Scheduler.generousSizes problem.System
+                })
+                .IsRefuted
+
+        lazy
+            (List.zip catalogue.Steps (mapOn sessions isImpossible catalogue.Steps)
+             |> List.filter snd
+             |> List.choose (fst >> _.Name))
+
+    let counterexample (task: Task) : Counterexample option =
+        let outcome = checker.OutcomeOf task
+
+        match outcome.Stuck with
+        | Some case when explained < maxCounterexamples && not outcome.Status.IsBudgetSpent ->
+            explained <- explained + 1
+
+            let isOpen (hypothesis: Candidate) =
+                checker.Goals
+                |> List.exists (fun g -> g.Title = nameOf hypothesis && checker.IsOpen g)
+
+            let doubtful = List.concat task.Tiers |> List.filter isOpen
+
+            let suggest (excludes: Terms.Term -> bool) : Suggestion list =
+                doubtful
+                |> List.filter (_.Formula >> excludes)
+                |> List.map (nameOf >> Suggestion.Invariant)
+
+            explaining (fun () ->
+                Counterexamples.find
+                    sessions.Head
+                    task.Goal
+                    case.Duty
+                    (case.Facts, Discharge.resourcesOf task.Itself task.Tiers)
+                    suggest)
+        | _ -> None
+
+    let unproved (goal: Goal) : Verdict =
+        let tasks =
+            goal.Tasks
+            |> List.filter (checker.OutcomeOf >> _.Status >> usesOf >> Option.isNone)
+
+        let opened = [ for task in tasks -> resultOf task, counterexample task ]
+
+        let obstacles =
+            [
+                for result, _ in opened ->
+                    match result.Status with
+                    | Status.NotChecked why -> why
+                    | _ -> Obstacle.NotInductive
+            ]
+
+        let logs =
+            Option.toList goal.Log
+            @ [
+                for case in tasks |> List.choose (checker.OutcomeOf >> _.Stuck) -> case.Duty.Step.Log
+            ]
+
+        Verdict.Undecided
+            {
+                Obstacle =
+                    if List.contains Obstacle.NotInductive obstacles then
+                        Obstacle.NotInductive
+                    else
+                        obstacles.Head
+                Counterexample = snd opened.Head
+                Approximations =
+                    logs
+                    |> Seq.collect _.Approximations
+                    |> Seq.distinctBy (fun found -> found.Construct, found.Span.StartLine, found.Span.StartColumn)
+                    |> List.ofSeq
+                Open = opened
+            }
+
+    let proved (goal: Goal) (parts: Goal list) : Verdict =
+        let lemmaOf (part: Goal) : Lemma =
+            {
+                Name = part.Title
+                Text = part.Text
+                IsWritten = true
+                Template = ""
+                From = ""
+                RestsOn = checker.UsedBy part
+            }
+
+        Verdict.Proved
+            {
+                Lemmas =
+                    parts
+                    |> List.filter (fun part -> part.Title <> NoErrorsName)
+                    |> List.map lemmaOf
+                Needs =
+                    parts
+                    |> List.collect _.Tasks
+                    |> List.collect (checker.OutcomeOf >> _.Needs)
+                    |> Verdicts.needsOf problem (claimOf goal)
+                Parts = List.map claimOf parts.Tail
+                Script = fst scripts.Value[goal.Title]
+                ImpossibleSteps = impossibleSteps.Value
+            }
+
+    let verdictOf (goal: Goal) : Verdict =
+        if checker.IsOpen goal then
+            unproved goal
+        else
+            let parts = checker.Closure goal
+
+            match snd scripts.Value[goal.Title], parts |> List.filter (isSound >> not) with
+            | Some reason, _ ->
+                problem.Stop.ThrowIfCancellationRequested()
+                Verdicts.undecided (Obstacle.SolverFailed reason)
+            | None, [] -> proved goal parts
+            | None, missing -> Verdicts.undecided (Obstacle.Waiting(List.map _.Title missing))
+
+    /// The claims first. With `onlyOpen`, a claim whose selected obligations hold has no verdict.
+    member _.Verdicts(claims: Claim list, onlyOpen: bool) : (Claim * Verdict * TimeSpan) list =
+        let verdict (goal: Goal) : Claim * Verdict * TimeSpan =
+            try
+                claimOf goal, verdictOf goal, checker.TimeOf goal
+            with :? OperationCanceledException ->
+                claimOf goal, Verdicts.undecided Obstacle.Interrupted, checker.TimeOf goal
+
+        checker.Goals
+        |> List.filter (fun goal -> not onlyOpen || checker.IsOpen goal)
+        |> List.map verdict
+        |> List.sortBy (fun (claim, _, _) -> defaultArg (List.tryFindIndex ((=) claim) claims) claims.Length)
+
+    member _.Obligations: ObligationResult list =
+        checker.Goals |> List.collect _.Tasks |> List.map resultOf
+
+    /// The scripts of the goals that the verdicts do not prove.
+    member _.Pending(verdicts: (Claim * Verdict * TimeSpan) list) : Script list =
+        let proved =
+            Set
+                [
+                    for claim, verdict, _ in verdicts do
+                        if verdict.IsProved then
+                            titleOf claim
+                ]
+
+        [
+            if scripts.IsValueCreated then
+                for KeyValue(title, (script, _)) in scripts.Value do
+                    if not (proved.Contains title || script.Questions.IsEmpty) then
+                        script
+        ]
+
+    /// Only what has passed the final check.
+    member _.Cache: string =
+        try
+            checker.Cache(fun goal -> (snd scripts.Value[goal.Title]).IsNone)
+        with :? OperationCanceledException ->
+            checker.Cache(fun _ -> false)

@@ -1,0 +1,124 @@
+/// The written proofs of specs/Services: they hold under any solver seed, and not for a program with a bug.
+module Mommie.Proof.Tests.Induction.ServiceProofTests
+
+open System.IO
+open Expecto
+open Mommie.Induction.Outcome
+open Mommie.Proof.Tests
+open Mommie.Testing
+
+let private read (name: string) : string =
+    File.ReadAllText(Path.Combine(SpecsTests.specs, "..", "Services", name))
+
+let private aidsOf (service: string) : Aids =
+    { Attempts.plain with
+        Uses = read $"{service}.uses"
+    }
+
+let private claims: (string * string list) list =
+    [
+        "RaftService",
+        [
+            "ElectionSafety"
+            "Agreement"
+            "LeaderCompleteness"
+            "Validity"
+            "SameState"
+            "ExactlyOnce"
+        ]
+        "PbftService", [ "Agreement"; "Locked"; "Validity"; "ExactlyOnce" ]
+    ]
+
+/// Each bug, its edit, and the lemma and step whose obligation it leaves open.
+let private raftBugs: (string * (string * string) * (string * string)) list =
+    [
+        "no client table", ("IF (q.stamp > last[q.client])", "IF (TRUE)"), ("applyUpTo.e#3", "Commit")
+        "a snapshot without the answers", ("    answers <- s.answers;\n", ""), ("InStep", "InstallSnapshot")
+        "voting for a stale log", ("IF (isUpToDate(r.lastIndex, r.lastTerm))", "IF (TRUE)"), ("Voters", "GrantVote")
+        "comparing only lengths",
+        ("t > termAt(lastIndex()) || t == termAt(lastIndex()) && i >= lastIndex()", "i >= lastIndex()"),
+        ("Voters", "GrantVote")
+        "committing an earlier term's entry", (" && termAt(i) == term", ""), ("Decided", "Commit")
+        "trusting an unmatched suffix", ("matched <- applied;", "matched <- lastIndex();"), ("Progress", "GrantVote")
+        "committing an unmatched suffix", ("MIN({ h.commit, matched })", "h.commit"), ("Applied", "Follow")
+        "always cutting the log",
+        ("IF (!has(matched, a.entries[LEN(a.entries) - 1].term))", "IF (TRUE)"),
+        ("Keeps", "Extend")
+        "always discarding the log", ("IF has(s.index, s.lastTerm) THEN", "IF FALSE THEN"), ("Keeps", "InstallSnapshot")
+    ]
+
+let private pbftBugs: (string * (string * string) * (string * string)) list =
+    [
+        "a certificate of 2f",
+        ("[R >= 2 * f + 1, ME, R] Prepare p", "[R >= 2 * f, ME, R] Prepare p"),
+        ("CommitsAreCertified", "Prepared")
+        "unchecked requests", ("    && isValid(p.batch)\n", ""), ("Vetted", "AcceptProposal")
+        "seconding f votes",
+        ("[R >= f + 1, ME, R] Prepare p", "[R >= f, ME, R] Prepare p"),
+        ("LaterVotesAgree", "Second")
+        "restoring what f vouch for",
+        ("[R >= f + 1, ME, NOONE] Checkpoint k", "[R >= f, ME, NOONE] Checkpoint k"),
+        ("InStep", "Transfer")
+        "proposing in a locked slot", ("    && !(voted + 1 IN DOMAIN(locked))\n", ""), ("LaterVotesAgree", "Propose")
+        "an unchecked NewView", ("    WHERE isCovered(w, nv.locked);\n", ""), ("LocksCover", "EnterNewView")
+        "ignored locks", ("    && !(p.n IN DOMAIN(locked))\n", ""), ("LaterVotesAgree", "AcceptProposal")
+        "committing in a view already left",
+        ("[R >= 2 * f + 1, ME, R] Prepare p {{ v == view; }}",
+         "[R >= 2 * f + 1, ME, R] Prepare p {{ WHERE p.v <= view; }}"),
+        ("CommitsAreReported", "Prepared")
+        "no client table", ("IF (q.stamp > last[q.client])", "IF (TRUE)"), ("Execute.q#10", "Execute")
+        "entering a view behind a stable checkpoint",
+        ("w.stable <= stable && FORALL", "FORALL"),
+        ("LocksCover", "EnterNewView")
+        "the lowest view of a slot", ("MAX({ GET(m, n, -1)", "MIN({ GET(m, n, -1)"), ("LocksCover", "AnnounceNewView")
+    ]
+
+let private bugTest
+    (service: string)
+    (bug: string, (right: string, wrong: string), (lemma: string, step: string))
+    : Test =
+    test $"{service} with {bug}" {
+        Tier.longUnless (bug = "ignored locks")
+        let text = (read $"{service}.mommie").ReplaceLineEndings "\n"
+        Expect.equal (text.Split right).Length 2 "the edit applies once"
+
+        let holds (program: string) : bool =
+            let aids =
+                { aidsOf service with
+                    Only = Some((=) $"Replica.{step}")
+                }
+
+            let result =
+                Attempts.check aids (Attempts.combined program (read $"{service}.proof")) [ lemma ]
+
+            (List.exactlyOne result.Obligations).Status.IsHolds
+
+        Expect.isTrue (holds text) "without the bug"
+        Expect.isFalse (holds (text.Replace(right, wrong))) "with the bug"
+    }
+
+let private seedTest (service: string, names: string list) (seed: uint32) : Test =
+    test $"{service} under solver seed {seed}" {
+        Tier.longOnly ()
+        let program = Attempts.combined (read $"{service}.mommie") (read $"{service}.proof")
+        let result = Attempts.check { aidsOf service with Seed = seed } program names
+        Expect.isEmpty (result.Obligations |> List.filter (fun o -> not o.Status.IsHolds)) "open obligations"
+        Expect.containsAll (Attempts.provedIn result) names "proved"
+    }
+
+[<Tests>]
+let tests: Test =
+    testList
+        "service proofs"
+        [
+            testList
+                "seeded bugs"
+                (List.map (bugTest "RaftService") raftBugs
+                 @ List.map (bugTest "PbftService") pbftBugs)
+            testList
+                "seeds"
+                [
+                    for service in claims do
+                        for seed in 1u .. 5u -> seedTest service seed
+                ]
+        ]
