@@ -39,6 +39,8 @@ type Aids =
         /// checks the claims' obligations at these steps, and nothing that they rest on
         Only: (string -> bool) option
         Seed: uint32
+        /// INVARIANTs that a run violates, which no obligation assumes
+        Refuted: string list
         /// how many of the open obligations get a counterexample
         Counterexamples: int
     }
@@ -51,6 +53,7 @@ let unaided: Aids =
         Salt = ""
         Only = None
         Seed = 0u
+        Refuted = []
         Counterexamples = 6
     }
 

@@ -150,7 +150,7 @@ let private checkWritten
     : Result =
     let problem = sessions.Head.Problem
     let names = List.map Written.Conclusions.titleOf request.Claims
-    let catalogue = Written.Goals.Catalogue(problem.System, names)
+    let catalogue = Written.Goals.Catalogue(problem.System, names, aids.Refuted)
     let checker = Written.Checking.Checker(sessions, catalogue, aids, request)
 
     let within (limit: TimeSpan) (work: unit -> 'a) : 'a =

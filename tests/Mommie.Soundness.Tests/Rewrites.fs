@@ -91,6 +91,13 @@ let rec private replaceIssuer (by: Expr -> Expr) (e: Expr) : Expr =
 let private usesIssuer (e: Expr) : bool =
     replaceIssuer (fun _ -> truth Nil) e <> e
 
+/// An inner pattern's slot that mentions ISSUER is evaluated only for a statement. With a name instead, it could fail without one.
+let private canNameIssuer (e: Expr) : bool =
+    Walk.all e
+    |> Seq.collect Failures.patternsOf
+    |> Seq.collect (fun p -> Walk.patternExprs { p with Where = [] })
+    |> Seq.forall (fun slot -> not (usesIssuer slot) || Failures.isTotal slot)
+
 let private freeNames (e: Expr) : Binder list =
     let bound = ResizeArray<string>()
 
@@ -164,7 +171,7 @@ let private inlineFunctions (p: Program) : Program =
 
     program { keep with Expr = expand } p |> keepingGuards p
 
-/// Moves conditions into FUNCTIONs of their NODE. Side condition: no EXTERN READS, and no name whose type cannot be written.
+/// Moves conditions into FUNCTIONs of their NODE. Side condition: `canNameIssuer`, no EXTERN READS, and no name whose type cannot be written.
 let extractFunctions (p: Program) : Program =
     let inNode (n: Node) : Node =
         let made = ResizeArray<Function>()
@@ -174,7 +181,11 @@ let extractFunctions (p: Program) : Program =
             let body = replaceIssuer (fun i -> make i.Type (Local issuer)) e
             let parameters = freeNames body
 
-            if Walk.exists _.Node.IsCallReads e || parameters |> List.exists _.Type.IsTPart then
+            if
+                not (canNameIssuer e)
+                || Walk.exists _.Node.IsCallReads e
+                || parameters |> List.exists _.Type.IsTPart
+            then
                 e
             else
                 let name = $"extracted{made.Count}"
@@ -222,16 +233,16 @@ let extractFunctions (p: Program) : Program =
             Nodes = List.map inNode p.Nodes
         }
 
-/// In the WHERE of `c S == 1`, ISSUER is `c`. No side condition.
+/// In the WHERE of `c S == 1`, ISSUER is `c`. Side condition: `canNameIssuer`.
 let private binderForIssuer (q: Pattern) : Pattern =
     match q.Issuer with
-    | OneOf(b, _) ->
+    | OneOf(b, _) when List.forall canNameIssuer q.Where ->
         { q with
             Where = q.Where |> List.map (replaceIssuer (fun _ -> make b.Type (Local b.Name)))
         }
     | _ -> q
 
-/// Gives each ISSUER a name. No side condition.
+/// Gives each ISSUER a name. Side condition: `canNameIssuer`.
 let private nameIssuer (q: Pattern) : Pattern =
     let name (e: Expr) : Expr =
         let b: Binder =
@@ -241,7 +252,7 @@ let private nameIssuer (q: Pattern) : Pattern =
                 Span = Span.none
             }
 
-        if usesIssuer e then
+        if usesIssuer e && canNameIssuer e then
             truth (Let(b, make TPrincipal Issuer, replaceIssuer (fun i -> make i.Type (Local b.Name)) e))
         else
             e
@@ -276,10 +287,14 @@ let private hoistFromRetire (s: Statement) : Statement list =
     | _ -> [ s ]
 
 /// `WHERE c` is `IF (c)` around the body. Side condition: EVERY, so that no instance is spent, and no pattern, so that
-/// no statement is used.
+/// no statement is used. Only the last conjunct may be undefined, since a later false one hides that in a WHERE.
 let private ifForWhere (t: Transition) : Transition list =
     match t.Where with
-    | Some c when isPeriodic t && t.When.IsEmpty ->
+    | Some c when
+        isPeriodic t
+        && t.When.IsEmpty
+        && List.forall Failures.isTotal (List.rev (Walk.conjuncts c)).Tail
+        ->
         [
             { t with
                 Where = None

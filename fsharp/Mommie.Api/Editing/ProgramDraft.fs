@@ -116,6 +116,10 @@ type ProgramDraft private (source: SourceText, subject: Reading.Read option) =
             let kinds =
                 match r.Kind, told with
                 | _, _ :: _ -> told |> List.map (fun (_, (_, text, _)) -> text)
+                | NameKind.Model, _ when
+                    read.Typed |> Option.exists (_.Scenarios >> List.exists (_.Title >> (=) r.Name))
+                    ->
+                    [ $"SCENARIO {r.Name}" ]
                 | NameKind.Model, _ -> [ $"MODEL {r.Name}" ]
                 | NameKind.Transition, _ -> [ $"TRANSITION {r.Name}" ]
                 | _ -> [ $"PROGRAM {r.Name}" ]

@@ -146,7 +146,7 @@ let private without (refuted: Refutations.Found list) (claims: Outcome.Claim lis
     claims |> List.except (refuted |> List.map _.Refutes)
 
 /// A cached obligation counts as confirmed, so the cache depends on the second solver.
-let private aids (job: Job) (solver: Solver.ISolver) : Outcome.Aids =
+let private aids (job: Job) (solver: Solver.ISolver) (refuted: Refutations.Found list) : Outcome.Aids =
     let second =
         match Solver.find (Solver.Program(Confirmation.secondTo solver)) with
         | Ok found ->
@@ -161,13 +161,14 @@ let private aids (job: Job) (solver: Solver.ISolver) : Outcome.Aids =
             $"{typeof<Outcome.Aids>.Module.ModuleVersionId} {solver.Name} {solver.Version} {second} {job.Options.Seed}"
         Only = Some(isStep job.Options.Step) |> Option.filter (fun _ -> isPartial job)
         Seed = job.Options.Seed
+        Refuted = [ for found in refuted -> ClaimReports.describe found.Refutes ]
     }
 
 let private attempt
     (job: Job)
     (solver: Solver.ISolver)
     (samples: Sample.Sample list)
-    (claims: Outcome.Claim list)
+    (refuted: Refutations.Found list)
     : Outcome.Result =
     show job "proving"
 
@@ -175,13 +176,13 @@ let private attempt
         solver
         job.Typed
         {
-            Claims = claims
+            Claims = without refuted (requested job)
             Lemmas =
                 match Option.ofObj job.Options.StoredLemmas with
-                | _ when job.Typed.Proof.IsSome || isPartial job -> Outcome.Lemmas.Written(aids job solver)
+                | _ when job.Typed.Proof.IsSome || isPartial job -> Outcome.Lemmas.Written(aids job solver refuted)
                 | Some text -> Outcome.Lemmas.Stored(text.Replace("\r\n", "\n"))
                 | None when job.Options.Infer -> Outcome.Lemmas.Inferred(fun () -> samples)
-                | None -> Outcome.Lemmas.Written(aids job solver)
+                | None -> Outcome.Lemmas.Written(aids job solver refuted)
             TimeLimit = job.Options.TimeLimit
             Workers = workers job
             Cancel = job.Cancel
@@ -195,6 +196,17 @@ let private proofsOf (result: Outcome.Result) : (Outcome.Claim * Outcome.Proof) 
         match verdict with
         | Outcome.Verdict.Proved proof -> Some(claim, proof)
         | Outcome.Verdict.Undecided _ -> None)
+
+/// The lemmas with open obligations that other claims wait for.
+let private awaited (result: Outcome.Result) : Outcome.Claim list =
+    [
+        for _, verdict, _ in result.Verdicts do
+            match verdict with
+            | Outcome.Verdict.Undecided {
+                                            Obstacle = Outcome.Obstacle.Waiting names
+                                        } -> yield! List.map Outcome.Claim.Invariant names
+            | _ -> ()
+    ]
 
 /// The INVARIANTs that counterexamples to induction suggest as lemmas.
 let private suggested (result: Outcome.Result) : Outcome.Claim list =
@@ -217,7 +229,9 @@ let private searchAgain
     (known: Refutations.Found list)
     : Refutations.Found list =
     show job "searching for violations of the undecided claims"
-    let unasked = suggested result |> List.except goals |> without known
+
+    let unasked =
+        suggested result @ awaited result |> List.except goals |> without known
 
     let refuted =
         if unasked.IsEmpty then
@@ -251,10 +265,10 @@ let private decide
         )
 
     if not (isNull job.Options.StoredLemmas) || not job.Options.Refute || isPartial job then
-        attempt job solver [] (without known claims), known
+        attempt job solver [] known, known
     elif job.Typed.Proof.IsSome then
         // A written proof usually holds, and then no run needs to be sought.
-        let result = attempt job solver [] (without known claims)
+        let result = attempt job solver [] known
 
         let undecided =
             [
@@ -275,7 +289,7 @@ let private decide
             Refutations.quick job.Cancel job.Source job.Typed (without known goals)
 
         let refuted = known @ quick
-        let result = attempt job solver samples (without refuted claims)
+        let result = attempt job solver samples refuted
 
         if
             (proofsOf result).Length = result.Verdicts.Length
@@ -283,7 +297,14 @@ let private decide
         then
             result, refuted
         else
-            result, searchAgain job goals result refuted
+            let found = searchAgain job goals result refuted
+            let isMisled = without found (awaited result) <> List.distinct (awaited result)
+
+            (if isMisled then
+                 attempt job solver samples found
+             else
+                 result),
+            found
 
 /// A proof establishes its written lemmas too. If a run violates one, the prover or the checker is unsound.
 let private ensureConsistent (proofs: (Outcome.Claim * Outcome.Proof) list) (refuted: Refutations.Found list) : unit =

@@ -99,24 +99,13 @@ type Reporter
         | Some case when explained < maxCounterexamples && not outcome.Status.IsBudgetSpent ->
             explained <- explained + 1
 
-            let isOpen (hypothesis: Candidate) =
-                checker.Goals
-                |> List.exists (fun g -> g.Title = nameOf hypothesis && checker.IsOpen g)
-
-            let doubtful = List.concat task.Tiers |> List.filter isOpen
-
-            let suggest (excludes: Terms.Term -> bool) : Suggestion list =
-                doubtful
-                |> List.filter (_.Formula >> excludes)
-                |> List.map (nameOf >> Suggestion.Invariant)
-
             explaining (fun () ->
                 Counterexamples.find
                     sessions.Head
                     task.Goal
                     case.Duty
                     (case.Facts, Discharge.resourcesOf task.Itself task.Tiers)
-                    suggest)
+                    (fun _ -> []))
         | _ -> None
 
     let unproved (goal: Goal) : Verdict =

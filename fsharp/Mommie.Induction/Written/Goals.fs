@@ -114,7 +114,7 @@ let private casesOf (ground: GroundStep) (ways: (Var list * Term) list) : Case l
 
 /// The goals of one program.
 [<Sealed>]
-type Catalogue(system: TransitionSystem, requested: string list) =
+type Catalogue(system: TransitionSystem, requested: string list, refuted: string list) =
     let program: Program = system.Program
     let lemmas: Tree.Lemma list = program.Proof.Value.Lemmas
     let steps: GroundStep list = List.map groundStep (system.Initial :: system.Steps)
@@ -177,7 +177,7 @@ type Catalogue(system: TransitionSystem, requested: string list) =
                      []
                  else
                      chosen |> Option.fold (fun _ names -> [ names ]) (tiersOf name))
-                |> List.map (List.except [ name ] >> List.map (fun other -> hypotheses[other]))
+                |> List.map (List.except (name :: refuted) >> List.map (fun other -> hypotheses[other]))
             IsHinted = chosen.IsSome
         }
 

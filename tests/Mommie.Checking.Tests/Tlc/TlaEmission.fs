@@ -36,7 +36,7 @@ let isSampled (path: string) : bool =
     || List.contains (string (Path.GetFileNameWithoutExtension path)) [ "PrimaryBackupByzantine"; "TwoPhase" ]
 
 let private emitted (path: string) program =
-    match Emit.emit program [] path with
+    match Mommie.Checking.Scenarios.Resolving.emit Threading.CancellationToken.None program [] path with
     | Ok e -> e
     | Error ds -> failtestf "%s: %A" path ds
 
@@ -152,6 +152,7 @@ let tests =
                     |> Set.ofSeq
 
                 // Temporal formulas are tried in TlcLiveness. TPart is the type of binders, TBottom of `{}`.
+                // Only a proof file adds annotations.
                 let refused =
                     set
                         [
@@ -159,6 +160,7 @@ let tests =
                             "ExprNode", "Eventually"
                             "ExprNode", "LeadsTo"
                             "BinaryOp", "LeadsTo"
+                            "StatementNode", "Annotation"
                         ]
 
                 let missing =

@@ -18,8 +18,13 @@ public sealed class GrammarTests
         var coloured = words
             .Take(words.Count - 2)
             .SelectMany(p => Regex.Matches((string)p!["match"]!, "(?<=[:|])[A-Z]+(?=[|)])").Select(m => m.Value))
+            .Distinct()
             .Order(StringComparer.Ordinal);
-        Assert.Equal(Drafts.keywords.Concat(Drafts.contextualWords).Order(StringComparer.Ordinal), coloured);
+        string[] proofWords = ["PROOF", "DEFINE", "LEMMA", "COROLLARY", "USING", "BEFORE", "LOOP"];
+        Assert.Equal(
+            Drafts.keywords.Concat(Drafts.contextualWords).Concat(proofWords).Order(StringComparer.Ordinal),
+            coloured
+        );
     }
 
     /// <summary>Colours all of specs/ as an editor does, with the packages of the extension: wants node and npm.</summary>

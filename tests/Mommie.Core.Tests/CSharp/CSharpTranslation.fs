@@ -271,7 +271,7 @@ let tests =
 
                 let found = casesIn { p with Properties = []; Models = [] } |> Set.map snd
 
-                let elsewhere = notAtANode |> List.map fst |> Set.ofList
+                let elsewhere = Set([ "Annotation"; "Addressee" ] @ List.map fst notAtANode)
 
                 for union in
                     [

@@ -64,6 +64,10 @@ let private mended =
                 Expect.isSome d.Mend (Cases.line d)
     }
 
+/// The codes of proof files, MOM27xx, have their cases among the prover's tests.
+let private isOfPrograms (code: string) : bool =
+    code.StartsWith "MOM2" && not (code.StartsWith "MOM27")
+
 let private covered =
     test "every code of names and types has a case" {
         let seen =
@@ -75,10 +79,7 @@ let private covered =
             |> Set.ofList
 
         let written =
-            Catalogue.all
-            |> List.map _.Code
-            |> List.filter (fun c -> c.StartsWith "MOM2")
-            |> Set.ofList
+            Catalogue.all |> List.map _.Code |> List.filter isOfPrograms |> Set.ofList
 
         Expect.equal seen written "codes"
     }
@@ -86,7 +87,7 @@ let private covered =
 let private examples =
     [
         for entry in Catalogue.all do
-            if entry.Code.StartsWith "MOM2" then
+            if isOfPrograms entry.Code then
                 test entry.Code {
                     let found = check entry.Code entry.Example |> snd |> List.map _.Code
                     Expect.contains found entry.Code "the example triggers it"

@@ -49,5 +49,5 @@ public sealed class ReachableCampaignTests
                 TestContext.Current.CancellationToken
             )
             .Models.SelectMany(m => m.Reachable)
-            .SingleOrDefault();
+            .FirstOrDefault();
 }

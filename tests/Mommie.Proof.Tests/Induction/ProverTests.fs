@@ -153,7 +153,11 @@ let private storedTests: Test list =
         test "stored lemmas suffice, and are needed" {
             let solver = solverOf InProcess
             Expect.isTrue (fst (attempt solver (Lemmas.Stored stored.Value) "Unique")).IsProved "with them"
-            Expect.equal (obstacleOf (attempt solver (Lemmas.Written unaided) "Unique")) Obstacle.NotInductive "without"
+
+            Expect.equal
+                (obstacleOf (attempt solver (Lemmas.Written { unaided with Refuted = [ "Nobody" ] }) "Unique"))
+                Obstacle.NotInductive
+                "without"
         }
 
         for name, text in

@@ -104,10 +104,65 @@ let private declarations (symbols: Symbols) (p: Program) : Reference list =
 
     declared NameKind.Program None p.Name :: globals @ ofNodes @ written
 
+/// The names of SCENARIOs, and the MODELs and transitions that they name.
+let private scenarios (p: Program) : Reference list =
+    let named (select: Declaration -> Name list) : Name list = List.collect select p.Declarations
+
+    let referring (kind: NameKind) (targets: Name list) (name: Name) : Reference list =
+        [
+            for target in targets do
+                if target.Text = name.Text then
+                    {
+                        Name = name.Text
+                        At = name.Span
+                        Declared = target.Span
+                        Meaning = None
+                        Kind = kind
+                    }
+        ]
+
+    let titles =
+        named (function
+            | Scenario(name, _, _, _, _) -> [ name ]
+            | _ -> [])
+
+    let models =
+        named (function
+            | Model(name, _, _, _) -> [ name ]
+            | _ -> [])
+
+    let transitions =
+        named (function
+            | Node n ->
+                n.Members
+                |> List.choose (function
+                    | TransitionMember t -> t.Name
+                    | _ -> None)
+            | _ -> [])
+
+    [
+        for declaration in p.Declarations do
+            match declaration with
+            | Scenario(name, model, steps, _, _) ->
+                yield! referring NameKind.Model [ name ] name @ referring NameKind.Model models model
+
+                for step, _ in steps do
+                    match step with
+                    | ScenarioItem.Fire(_, action, None, _) -> yield! referring NameKind.Transition transitions action
+                    | _ -> ()
+            | Model(_, items, _, _) ->
+                yield!
+                    items
+                    |> List.collect (function
+                        | StartAt(name, _) -> referring NameKind.Model titles name
+                        | _ -> [])
+            | _ -> ()
+    ]
+
 /// The names of a program in the order of the text. One that stands for several things at once, as an INPUT of several NODEs in a
 /// MODEL, is there once for each.
 let all (symbols: Symbols) (uses: Use seq) (p: Program) : Reference[] =
-    let own = declarations symbols p
+    let own = declarations symbols p @ scenarios p
     let fields = Dictionary<struct (string * string), Span>()
     let properties = Dictionary<string, Span>()
 

@@ -147,7 +147,7 @@ let private patterns =
             "MOM1040",
             "verifier slot must be ME or `_`",
             "A node sees only its own view of the pool. `ME` requires it to be a verifier; `_` also lets it be an \
-             auditor. Properties must use `_`.",
+             auditor. PUBLISHED takes `_` or a principal.",
             "PROGRAM P\nINVARIANT I : PUBLISHED [_, R, _] X"
             "MOM1041",
             "`==` in an issuer slot needs a binder",
