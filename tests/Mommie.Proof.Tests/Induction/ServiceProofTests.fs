@@ -40,7 +40,7 @@ let private raftBugs: (string * (string * string) * (string * string)) list =
         ("Voters", "GrantVote")
         "committing an earlier term's entry", (" && termAt(i) == term", ""), ("Decided", "Commit")
         "trusting an unmatched suffix", ("matched <- applied;", "matched <- lastIndex();"), ("Progress", "GrantVote")
-        "committing an unmatched suffix", ("MIN({ h.commit, matched })", "h.commit"), ("Applied", "Follow")
+        "committing an unmatched suffix", ("MIN({ h.commit, matched })", "h.commit"), ("applyUpTo.e", "Follow")
         "always cutting the log",
         ("IF (!has(matched, a.entries[LEN(a.entries) - 1].term))", "IF (TRUE)"),
         ("Keeps", "Extend")
