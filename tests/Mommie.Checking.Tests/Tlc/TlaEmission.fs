@@ -277,7 +277,13 @@ let tests =
                     let all = emitted path program
 
                     for m in program.Models do
-                        match Emit.emit program [ m.Name ] path with
+                        match
+                            Mommie.Checking.Scenarios.Resolving.emit
+                                Threading.CancellationToken.None
+                                program
+                                [ m.Name ]
+                                path
+                        with
                         | Ok one ->
                             for file in one.Files do
                                 Expect.contains all.Files file (fst file)

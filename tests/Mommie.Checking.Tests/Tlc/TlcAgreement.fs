@@ -27,7 +27,7 @@ let private everything =
 let private most = Tier.pick 2_500L 5_000_000L
 
 let private agree (path: string) (program: Program) (model: string) =
-    match Emit.emit program [ model ] path with
+    match Mommie.Checking.Scenarios.Resolving.emit System.Threading.CancellationToken.None program [ model ] path with
     | Error ds -> failtestf "%A" ds
     | Ok emitted ->
         for m in emitted.Models |> List.filter _.Plan.Live.IsNone do

@@ -48,7 +48,13 @@ let tests: Test =
                     let faults =
                         [
                             for path, program in TlaEmission.programsIn ("specs/" + name) do
-                                match Emit.emit program [] path with
+                                match
+                                    Mommie.Checking.Scenarios.Resolving.emit
+                                        System.Threading.CancellationToken.None
+                                        program
+                                        []
+                                        path
+                                with
                                 | Ok emitted ->
                                     yield! emitted.Models |> List.filter _.Plan.Live.IsNone |> List.choose (fault jvm)
                                 | Error diagnostics -> $"{path}: %A{diagnostics}"
