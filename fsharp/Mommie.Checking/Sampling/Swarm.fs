@@ -128,6 +128,14 @@ type IWatcher =
     /// It has a successor of `before`, or None if it fails. `Machine.Details` describes the step.
     abstract Visit: move: StepId * before: State * after: State option -> unit
 
+/// For each variable of each role, how many different values the nodes hold.
+let private spread (world: World) (state: State) : int list =
+    [
+        for _, nodes in world.Instances |> Array.groupBy _.Plan.Node.Role do
+            for k in 0 .. nodes[0].Plan.Node.Variables.Length - 1 ->
+                nodes |> Array.distinctBy (fun node -> state[node.Base + k]) |> Array.length
+    ]
+
 /// Walks through one instance. Everything follows from the seed.
 [<Sealed>]
 type Walker
@@ -151,6 +159,10 @@ type Walker
     let seen = HashSet<uint64>()
     let profiles = HashSet<uint64>()
     let archive = List<Run>()
+
+    /// With a watcher, the shortest run for each `spread`. Bodies that combine a quorum's values need nodes that disagree.
+    let disagreeing = Dictionary<int list, Run>(HashIdentity.Structural)
+
     let initialStates = Dictionary<Value * Value, State list>()
     let mutable work = 0L
 
@@ -234,8 +246,15 @@ type Walker
         Array.fold2 (fun sum own total -> sum + float (bucket own) / float (1 + total)) 0.0 run.Firings totals
 
     let restart () : Run =
-        List.init (1 + dice.Below 4) (fun _ -> archive[dice.Below archive.Count])
-        |> List.maxBy rarity
+        if disagreeing.Count > 0 && dice.Below 4 > 0 then
+            let entries = Array.ofSeq disagreeing
+
+            List.init (1 + dice.Below 24) (fun _ -> entries[dice.Below entries.Length])
+            |> List.maxBy (fun entry -> List.sum entry.Key)
+            |> _.Value
+        else
+            List.init (1 + dice.Below 4) (fun _ -> archive[dice.Below archive.Count])
+            |> List.maxBy rarity
 
     let drawBias (maxLength: int) : Bias =
         let damping = pick dice [ 1; 4; 16; 64 ]
@@ -392,6 +411,13 @@ type Walker
 
             if isNew && not isLast then
                 archive.Add run
+
+            if watcher.IsSome then
+                let key = spread world run.State
+
+                match disagreeing.TryGetValue key with
+                | true, known when known.Length < run.Length -> ()
+                | _ -> disagreeing[key] <- run
 
             report (Event.Reached(run, isNew || isLast))
 

@@ -14,8 +14,9 @@ open Mommie.Checking.Firings.Features
 /// The work of the first round for each transition, over all instances, in the units of `Swarm`.
 let private effortPerTransition: int64 = 300_000L
 
-/// The factors for further rounds, which run only if a body is not covered.
-let private laterRounds: int64 list = [ 2L ]
+/// Each round's factor, and which bodies call for it.
+let private rounds: (int64 * (Selection -> bool)) list =
+    [ 1L, (fun _ -> true); 2L, (fun s -> not s.IsCovered); 6L, _.CombinesQuorum ]
 
 let private maxLength: int = 240
 
@@ -131,11 +132,8 @@ let collect (percent: int) (cancel: CancellationToken) (program: Program) : Samp
         / 100L
         / int64 (max 1 walkers.Length)
 
-    for factor in 1L :: laterRounds do
-        if
-            factor = 1L
-            || not (Seq.forall (fun (s: Selection) -> s.IsCovered) selections.Values)
-        then
+    for factor, isNeeded in rounds do
+        if Seq.exists isNeeded selections.Values then
             for walker in walkers do
                 walker.Explore(effort * factor, maxLength, ignore)
 

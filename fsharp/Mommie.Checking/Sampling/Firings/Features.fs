@@ -154,3 +154,10 @@ type Selection(body: Statement list) =
 
     /// Whether the body has fired and taken every branch.
     member _.IsCovered: bool = notable.Count > 0 && untaken.Count = 0
+
+    /// Whether the trigger binds several maps over a quorum. Runs in which they all vary are long and rare.
+    member _.CombinesQuorum: bool =
+        seen
+        |> Seq.exists (function
+            | Feature.Maps(_ :: _ :: _) -> true
+            | _ -> false)
