@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Runtime.InteropServices;
+using Mommie.Replication;
 
 namespace KeyValueStore;
 
@@ -16,7 +17,9 @@ internal static class Cluster
             StoreKeys.Create(line);
         }
 
-        var replicas = StoreKeys.Read(line).Present("R");
+        var replicas = StoreKeys.Read(line) is { IsTextbook: true } keys
+            ? keys.Present("R")
+            : ServiceKeys.ReplicasIn(line.Keys);
         var signalled = new TaskCompletionSource();
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, OnSignal);
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, OnSignal);

@@ -9,11 +9,12 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Mommie.Replication;
+using Mommie.Runtime.Hosting;
 
 namespace KeyValueStore;
 
 /// <summary>Translates HTTP requests into commands.</summary>
-internal sealed class Gateway(IStoreClient client, int replicas)
+internal sealed class Gateway(IStoreClient client)
 {
     private const int MaxKeyBytes = 4 << 10;
     private const int MaxValueBytes = 1 << 20;
@@ -56,7 +57,7 @@ internal sealed class Gateway(IStoreClient client, int replicas)
         );
         await using var app = builder.Build();
         var client = app.Services.GetRequiredService<IStoreClient>();
-        var gateway = new Gateway(client, keys.Members("R").Count);
+        var gateway = new Gateway(client);
 
         app.Urls.Add(line.Http);
         app.Run(gateway.ServeAsync);
@@ -125,7 +126,7 @@ internal sealed class Gateway(IStoreClient client, int replicas)
             {
                 await Task.Delay(TimeSpan.FromMilliseconds(100), CancellationToken.None);
             }
-            catch (ServiceClosedException e)
+            catch (Exception e) when (e is ServiceClosedException or CallRefusedException)
             {
                 Console.WriteLine(e.Message);
                 break;
@@ -184,11 +185,15 @@ internal sealed class Gateway(IStoreClient client, int replicas)
         {
             return Say(StatusCodes.Status410Gone, e.Message);
         }
+        catch (CallRefusedException e)
+        {
+            return Say(StatusCodes.Status503ServiceUnavailable, e.Message);
+        }
         catch (OutcomeUnknownException)
         {
             return Say(
                 StatusCodes.Status503ServiceUnavailable,
-                $"too few replicas answered within {Timeout.TotalSeconds:0} s: {await client.CountConnectedAsync()} of {replicas} are "
+                $"too few replicas answered within {Timeout.TotalSeconds:0} s: {await client.CountConnectedAsync()} of {client.ReplicaCount} are "
                     + $"connected{(value is null ? "" : ". The value may still be stored")}"
             );
         }

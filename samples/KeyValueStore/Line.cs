@@ -12,7 +12,7 @@ internal sealed record Line(string[] Words)
         store start          all replicas and a gateway on this machine; makes keys if there are none
         store keys           makes keys
         store replica NAME   one replica
-        store gateway        the gateway: HTTP for callers, a client of the protocol for the replicas
+        store gateway        the gateway: HTTP for callers, a session client for the replicas
         store put KEY VALUE  stores a value
         store get KEY        shows it
 
@@ -20,7 +20,7 @@ internal sealed record Line(string[] Words)
         --http URL                 where the gateway listens [http://127.0.0.1:8080]
         --protocol raft|pbft       the protocol of new keys [raft]
         --addresses HOST:PORT,..   the replicas' addresses in new keys, or only the first [127.0.0.1:7101]
-        --clients NAME,..          the gateway's clients [c1,c2,c3,c4]
+        --clients NAME,..          the gateway's credential [c1]
         --monitor IP:PORT          serves /health/live, /health/ready and /metrics; `start` uses a port per process [off]
         """;
 

@@ -7,6 +7,8 @@ internal interface IStoreClient
 {
     IEnumerable<string> Clients { get; }
 
+    int ReplicaCount { get; }
+
     Task<Lookup> InvokeAsync(Command command, CancellationToken cancellation);
 
     Task<int> CountConnectedAsync();
@@ -16,6 +18,8 @@ internal interface IStoreClient
 internal sealed class StoreClient(ReplicatedClient<Command, Lookup> client) : IStoreClient
 {
     public IEnumerable<string> Clients => client.Clients;
+
+    public int ReplicaCount => client.ReplicaCount;
 
     public Task<Lookup> InvokeAsync(Command command, CancellationToken cancellation) =>
         client.InvokeAsync(command, cancellation);

@@ -41,6 +41,8 @@ internal static class CommandLine
         new("Run", "status", StatusCommand.Build),
         new("Run", "backup", BackupCommand.Build),
         new("Run", "upgrade", UpgradeCommand.Build),
+        new("Run", "reconfigure", ReconfigureCommand.Build),
+        new("Run", "card", CardCommand.Build),
         new("Run", "skip", SkipCommand.Build),
         new("Tools", "fmt", FmtCommand.Build),
         new("Tools", "explain", ExplainCommand.Build),

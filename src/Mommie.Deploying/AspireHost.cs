@@ -44,7 +44,13 @@ internal static class AspireHost
         NodeAddress AddressOf(Member s) => new(Loopback, FirstPort + services.IndexOf(s));
         string PlaceOf(Member s) => AddressOf(s).ToString();
         var nodes = services.Select(s =>
-            Node(s, estate.Words(s, estate.ProgramFile, Keys, PlaceOf), Monitoring.HostPort(estate, s, AddressOf))
+            Node(
+                s,
+                estate.IsHosted
+                    ? estate.HostWords(s, Keys, new(Loopback, Monitoring.HttpPort(estate, s, _ => AddressOf(s))))
+                    : estate.Words(s, estate.ProgramFile, Keys, PlaceOf),
+                Monitoring.HostPort(estate, s, AddressOf)
+            )
         );
         var clients = estate.Clients.Select(c =>
             $"// {string.Join(' ', estate.Words(c, estate.ProgramFile, "KEYS", PlaceOf).Prepend(tool).Select(Quoting.Shell))} --shell\n"
@@ -65,7 +71,11 @@ internal static class AspireHost
             {{string.Concat(clients)}}builder.Build().Run();
 
             IResourceBuilder<ExecutableResource> Node(string name, params string[] words) =>
-                Tool(name, words).WaitForCompletion(made);
+                {{(
+                estate.Options.ServiceHost is { } host
+                    ? $"builder.AddExecutable(name, {Quoting.Quoted(host)}, builder.AppHostDirectory, words)"
+                    : "Tool(name, words)"
+            )}}.WaitForCompletion(made);
 
             IResourceBuilder<ExecutableResource> Tool(string name, params string[] words) =>
                 builder.AddExecutable(name, {{Quoting.Quoted(tool)}}, builder.AppHostDirectory, words);

@@ -12,6 +12,7 @@ internal static class ComposeFile
     /// <summary>Writes the file and the program.</summary>
     internal static IReadOnlyList<TargetFile> Emit(Estate estate)
     {
+        estate.ExpectAddresses(s => $"{s.Label}:{Port}");
         var monitor = Monitoring.ContainerPort(estate, Port);
         string[] probed = monitor is null ? ["--ready", Ready] : Monitoring.Words("::", monitor);
         var services = estate.Services.Select(s =>
@@ -20,7 +21,9 @@ internal static class ComposeFile
                 (object?)Service(
                     estate,
                     s,
-                    ["--listen", $"[::]:{Port}", .. probed, .. s.IsCalled ? [Shell] : Array.Empty<string>()],
+                    estate.IsHosted
+                        ? probed
+                        : ["--listen", $"[::]:{Port}", .. probed, .. s.IsCalled ? [Shell] : Array.Empty<string>()],
                     (
                         "healthcheck",
                         Yaml.Map(("test", HealthCheck(monitor)), ("interval", "5s"), ("start_period", "1m"))
@@ -34,7 +37,11 @@ internal static class ComposeFile
             (c.Label, (object?)Service(estate, c, [Shell], ("profiles", new[] { "clients" })))
         );
         var file = Yaml.Map(("name", estate.Name), ("services", Yaml.Map([.. services, .. clients])));
-        return [new("compose.yaml", Head(estate) + Yaml.Write(file)), new(estate.ProgramFile, estate.Program.Text)];
+        return
+        [
+            new("compose.yaml", Head(estate) + Yaml.Write(file)),
+            .. estate.IsHosted ? Array.Empty<TargetFile>() : [new(estate.ProgramFile, estate.Program.Text)],
+        ];
     }
 
     // The ASP.NET base image has bash, but neither curl nor wget.
@@ -70,9 +77,14 @@ internal static class ComposeFile
     )
     {
         var program = $"/etc/mommie/{estate.ProgramFile}";
-        var words = estate.Words(member, program, Home, s => $"{s.Label}:{Port}").Concat(more);
+        var words = (
+            estate.IsHosted
+                ? estate.HostWords(member, Home, new("::", estate.Options.HttpPort))
+                : estate.Words(member, program, Home, s => $"{s.Label}:{Port}")
+        ).Concat(more);
         return Yaml.Map([
             ("image", Quoting.Compose(estate.Options.Image)),
+            ("entrypoint", estate.Options.ServiceHost is { } host ? new[] { Quoting.Compose(host) } : null),
             ("command", words.Select(Quoting.Compose)),
             ("environment", Yaml.Map(("DOTNET_gcServer", "0"), ("TMPDIR", Scratch), ("XDG_CACHE_HOME", Scratch))),
             ("volumes", Volumes(estate, member, program)),
@@ -94,7 +106,8 @@ internal static class ComposeFile
             ? $"./keys/{member.Name}"
             : Source(Path.Combine(options.Keys, member.Name), options.Output);
         yield return Bind(keys, Home, isReadOnly: false);
-        yield return Bind($"./{estate.ProgramFile}", program, isReadOnly: true);
+        if (!estate.IsHosted)
+            yield return Bind($"./{estate.ProgramFile}", program, isReadOnly: true);
         if (options is { Mechanisms: { } here, MechanismsAt: { } there })
             yield return Bind(Source(here, options.Output), there, isReadOnly: true);
     }

@@ -1,5 +1,6 @@
 using Mommie.Api;
 using Mommie.Runtime.Modules.Plans;
+using Mommie.Tooling.Input;
 
 namespace Mommie.Deploying;
 
@@ -38,6 +39,26 @@ internal sealed record Estate
 
     /// <summary>One line that says what was made of what.</summary>
     internal string Origin => $"{Plan.Program} under the deployment {Plan.Deployment} ({Plan.Verdict})";
+
+    /// <summary>Whether the services are an application's own hosts on Mommie.Replication, not <c>mommie node</c>.</summary>
+    internal bool IsHosted => Options.ServiceHost is not null;
+
+    /// <summary>The command line of such a host after its executable, in the convention of the service template.</summary>
+    internal IReadOnlyList<string> HostWords(Member member, string keys, NodeAddress http) =>
+        ["--keys", keys, "--replica", member.Name, "--urls", $"http://{http}"];
+
+    /// <summary>Hosts read their peers' addresses from the keys, so those must be the ones that the target gives them.</summary>
+    /// <exception cref="InputException">They are not.</exception>
+    internal void ExpectAddresses(Func<Member, string> placeOf)
+    {
+        if (IsHosted && Services.Any(s => s.Address.ToString() != placeOf(s)))
+            throw new InputException(
+                "MOM8001",
+                Deployment.Path,
+                "the replicas' addresses are not those that this target gives them",
+                $"Write these in [Principals], and make the keys from that: {string.Join(' ', Services.Select(s => $"{s.Name} : {s.Role} @ {placeOf(s)};"))}"
+            );
+    }
 
     /// <summary>The words of <c>mommie node</c> after the tool's own name.</summary>
     /// <param name="member">Whose node it is.</param>
@@ -81,6 +102,12 @@ internal sealed record EmissionOptions
 {
     /// <summary>The tool on the hosts; null for the usual place.</summary>
     internal string? Tool { get; init; }
+
+    /// <summary>The executable of an application on Mommie.Replication, where it runs; null for <c>mommie node</c>.</summary>
+    internal string? ServiceHost { get; init; }
+
+    /// <summary>The port at which that application serves HTTP.</summary>
+    internal int HttpPort { get; init; } = 8080;
 
     /// <summary>The image of containers.</summary>
     internal required string Image { get; init; }

@@ -11,6 +11,7 @@ internal static class KubernetesObjects
     /// <summary>Writes the objects; those with keys in a file of their own.</summary>
     internal static IReadOnlyList<TargetFile> Emit(Estate estate)
     {
+        estate.ExpectAddresses(s => Names.AddressOf(estate, s));
         var files = new List<TargetFile> { new("nodes.yaml", Nodes(estate)) };
         if (estate.Clients.Count > 0)
         {
@@ -32,7 +33,7 @@ internal static class KubernetesObjects
     private static string Nodes(Estate estate)
     {
         var documents = new List<string> { Yaml.Write(Service(estate)) };
-        if (estate.Options.Application is null)
+        if (estate.Options.Application is null && !estate.IsHosted)
             documents.Add(Yaml.Write(Program(estate)));
         documents.AddRange(estate.Budgets.Select(b => $"# {b.Text}\n{Yaml.Write(BudgetOf(estate, b))}"));
         documents.AddRange(estate.Services.Select(s => Yaml.Write(StatefulSet(estate, s, Pods.OfService(estate, s)))));
@@ -44,13 +45,18 @@ internal static class KubernetesObjects
         var member = estate.Services[0];
         var name = Names.Of(estate, member);
         var directory = $"keys/{member.Name}";
-        var keys = estate.Options.Keys is null
-            ? $"""
+        var keys =
+            estate.Options.Keys is not null ? "#   kubectl apply -f keys.yaml"
+            : estate.IsHosted
+                ? $"""
+                    # For {member.Name}, and likewise for all others, where keys/ is what `mommie keys` or `mommie card` made:
+                    #   tar -cf {KeyObjects.Archive} -C {directory} . && kubectl create secret generic {name} --from-file={KeyObjects.Archive}
+                    """
+            : $"""
                 # For {member.Name}, and likewise for all others, where keys/ is what `mommie keys` made:
                 #   kubectl create secret generic {name} --from-file={directory}/secret
                 #   kubectl create configmap {name} --from-file={directory}/plan.json --from-file={directory}/public
-                """
-            : "#   kubectl apply -f keys.yaml";
+                """;
         var mechanisms = estate.Options.MechanismsAt is { } path
             ? $"# The image must contain {Quoting.Quoted(path)}.\n"
             : "";

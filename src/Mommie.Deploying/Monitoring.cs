@@ -36,6 +36,11 @@ internal static class Monitoring
         return Checked(first + neighbours.IndexOf(service), neighbours.Select(s => addressOf(s).Port));
     }
 
+    /// <summary>The HTTP port of an application on a host that it may share with others.</summary>
+    internal static int HttpPort(Estate estate, Member service, Func<Member, NodeAddress> addressOf) =>
+        estate.Options.HttpPort
+        + estate.Services.Where(s => addressOf(s).Host == addressOf(service).Host).ToList().IndexOf(service);
+
     /// <summary>The option of <c>mommie node</c>; none without a port.</summary>
     internal static string[] Words(string host, int? port) =>
         port is { } open ? ["--monitor", new NodeAddress(host, open).ToString()] : [];

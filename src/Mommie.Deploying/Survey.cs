@@ -37,7 +37,7 @@ internal static class Survey
             Program = program,
             Deployment = deployment,
             Services = services,
-            Clients = [.. members[true]],
+            Clients = options.ServiceHost is null ? [.. members[true]] : [],
             Budgets = Budget.Of(plan, services, Availability.Of(program, deployment, sizes)),
             Options = options,
             Name = name ?? Labels.Of(plan.Program),

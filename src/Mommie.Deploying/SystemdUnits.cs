@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
+using Mommie.Runtime.Modules.Plans;
 
 namespace Mommie.Deploying;
 
@@ -18,7 +19,7 @@ internal static class SystemdUnits
         [
             .. estate.Services.Select(s => new TargetFile($"{estate.Name}-{s.Label}.service", Unit(estate, s))),
             new("mommie.sysusers.conf", Users(estate)),
-            new(estate.ProgramFile, estate.Program.Text),
+            .. estate.IsHosted ? Array.Empty<TargetFile>() : [new(estate.ProgramFile, estate.Program.Text)],
             new("README.md", Steps(estate)),
         ];
 
@@ -56,6 +57,19 @@ internal static class SystemdUnits
         var monitor = Monitoring.HostPort(estate, member, s => s.Address);
         var monitoring = Monitoring.Words(listen.Length == 0 ? member.Address.Host : "::", monitor);
         var all = words.Concat(listen).Concat(monitoring).Concat(calls).Prepend(estate.Options.Tool ?? Tool);
+        int?[] ports = [member.Address.Port, monitor];
+        if (estate.Options.ServiceHost is { } host)
+        {
+            var http = new NodeAddress(
+                listen.Length == 0 ? member.Address.Host : "::",
+                Monitoring.HttpPort(estate, member, s => s.Address)
+            );
+            (all, ports) = (
+                [host, .. estate.HostWords(member, $"/var/lib/{state}", http), .. monitoring],
+                [.. ports, http.Port]
+            );
+        }
+
         var command = string.Join(' ', all.Select(Quoting.Systemd));
         return $"""
             # {member.Name} of {estate.Origin}.
@@ -65,7 +79,7 @@ internal static class SystemdUnits
             After=network-online.target
 
             [Service]
-            Type=notify
+            Type={(estate.IsHosted ? "exec" : "notify")}
             ExecStart={command}
             User={user}
             # The directory that `mommie keys` made for {member.Name}; the node writes there, too.
@@ -105,7 +119,7 @@ internal static class SystemdUnits
             RestrictRealtime=yes
             RestrictAddressFamilies=AF_INET AF_INET6 AF_UNIX
             SocketBindDeny=any
-            SocketBindAllow=tcp:{member.Address.Port}{(monitor is null ? "" : $"\nSocketBindAllow=tcp:{monitor}")}
+            {string.Join('\n', ports.OfType<int>().Select(port => $"SocketBindAllow=tcp:{port}"))}
             SystemCallArchitectures=native
             SystemCallFilter=@system-service
             SystemCallFilter=~@privileged
@@ -141,10 +155,16 @@ internal static class SystemdUnits
 
             ```
             install -Dm644 mommie.sysusers.conf /usr/lib/sysusers.d/mommie-{estate.Name}.conf && systemd-sysusers
-            install -Dm644 {estate.ProgramFile} /etc/mommie/{estate.ProgramFile}
+            {(
+                estate.IsHosted
+                    ? $"test -x {Quoting.Shell(estate.Options.ServiceHost!)}"
+                    : $"install -Dm644 {estate.ProgramFile} /etc/mommie/{estate.ProgramFile}"
+            )}
             install -Dm644 {unit} /etc/systemd/system/{unit}
             mkdir -p /var/lib/mommie/{estate.Name}
-            test -e {state}/plan.json || (new=$(mktemp -d {state}.XXXXXX) && cp -r keys/{first.Name}/. "$new" && find "$new" | xargs sync && mv -T "$new" {state})
+            test -e {state}/{(
+                estate.IsHosted ? "service.json" : "plan.json"
+            )} || (new=$(mktemp -d {state}.XXXXXX) && cp -r keys/{first.Name}/. "$new" && find "$new" | xargs sync && mv -T "$new" {state})
             systemctl daemon-reload && systemctl enable --now {unit}
             ```
             {mechanisms}

@@ -57,14 +57,14 @@ internal static partial class ReplicationLog
     [LoggerMessage(
         98,
         LogLevel.Warning,
-        "{Node} loses data: service format 1 does not preserve {Member}. Upgrade every replica and client, then run `mommie upgrade --service-format 2`"
+        "{Node} loses data: service format 1 does not preserve {Member}. Upgrade every replica and client, then run `mommie upgrade --service-format 3`"
     )]
     public static partial void Lossy(ILogger logger, string node, string member);
 
     [LoggerMessage(
         99,
         LogLevel.Information,
-        "{Node} runs a service of format 1. Once every replica is upgraded, run `mommie upgrade --service-format 2`"
+        "{Node} runs a service of format 1. Once every replica is upgraded, run `mommie upgrade --service-format 3`"
     )]
     public static partial void OldFormat(ILogger logger, string node);
 
@@ -73,4 +73,30 @@ internal static partial class ReplicationLog
 
     [LoggerMessage(101, LogLevel.Error, "{Node} cannot take a snapshot of its state machine: {Reason}")]
     public static partial void NoSnapshot(ILogger logger, string node, string reason, Exception cause);
+
+    [LoggerMessage(
+        102,
+        LogLevel.Warning,
+        "{Node} is not a member of the service, and waits at {Address} for `mommie reconfigure`"
+    )]
+    public static partial void Standby(ILogger logger, string node, string address);
+
+    [LoggerMessage(103, LogLevel.Information, "{Node} is staging the proposed epoch {Number} ({Epoch})")]
+    public static partial void Staging(ILogger logger, string node, int number, string epoch);
+
+    [LoggerMessage(104, LogLevel.Information, "{Node} is a replica of epoch {Number} ({Epoch})")]
+    public static partial void HandedOver(ILogger logger, string node, int number, string epoch);
+
+    [LoggerMessage(
+        105,
+        LogLevel.Warning,
+        "{Node} has been removed from the service. Its keys and data are erased, and it can be stopped"
+    )]
+    public static partial void Removed(ILogger logger, string node);
+
+    [LoggerMessage(106, LogLevel.Error, "{Node} cannot do its part of a handover: {Reason}")]
+    public static partial void HandoverFailed(ILogger logger, string node, string reason);
+
+    [LoggerMessage(107, LogLevel.Critical, "{Node} stops, because it can no longer follow handovers")]
+    public static partial void MoverStopped(ILogger logger, string node, Exception cause);
 }

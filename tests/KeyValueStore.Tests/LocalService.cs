@@ -11,13 +11,13 @@ using Xunit;
 namespace KeyValueStore.Tests;
 
 /// <summary>A <see cref="TestMachine"/> service in this process: a .NET host per replica, over loopback, with logs on disk.</summary>
-internal sealed class LocalService(string keys) : IAsyncDisposable
+internal sealed class LocalService(string keys, IReadOnlyList<string>? replicas = null) : IAsyncDisposable
 {
     private readonly Dictionary<string, IHost> hosts = [];
 
     public TestLog Log { get; } = new();
 
-    public IReadOnlyList<string> Replicas { get; } = ServiceDirectory.Read(keys).Replicas;
+    public IReadOnlyList<string> Replicas { get; } = replicas ?? ServiceDirectory.Read(keys).Replicas;
 
     /// <summary>The limits of the replicas that are started next.</summary>
     public HostLimits Limits { get; set; } = new();
@@ -104,6 +104,42 @@ internal sealed class LocalService(string keys) : IAsyncDisposable
                 await ((IAsyncDisposable)host).DisposeAsync();
                 throw;
             }
+        }
+    }
+
+    /// <summary>Runs <c>mommie reconfigure</c>, and starts the replicas whose directories it makes.</summary>
+    public async Task<string> ReconfigureAsync(string[] joining, params string[] options)
+    {
+        var change = Tool.MommieAsync(["reconfigure", "--keys", keys, .. options]);
+        foreach (var name in joining)
+        {
+            while (!File.Exists(Path.Combine(keys, name, "host.json")))
+            {
+                await await Task.WhenAny(change, Task.Delay(20));
+                Assert.False(change.IsCompleted);
+            }
+
+            await StartAsync<TestMachine>(name);
+        }
+
+        return await change;
+    }
+
+    /// <summary>Waits until every running replica has erased its earlier epochs.</summary>
+    public async Task RetiredAsync()
+    {
+        var running = hosts
+            .Values.SelectMany(host => host.Services.GetServices<IHostedService>())
+            .OfType<ReplicaHost>()
+            .ToList();
+        for (
+            var waits = 0;
+            !running.TrueForAll(host => host.Slots is [{ Proposal: { } only }] && only.Epoch.Number == host.Number);
+            waits++
+        )
+        {
+            Assert.True(waits < 1200, $"{Log}");
+            await Task.Delay(50);
         }
     }
 

@@ -95,7 +95,7 @@ public sealed class ReplicatedStateTests
     public async Task A_follower_logs_that_it_differs_from_the_leader(string verb, string? complaint)
     {
         var (leader, follower) = (NewReplica(), NewReplica());
-        var batcher = new CallBatcher(
+        var batcher = CallBatcher.Over(
             [op => Task.FromResult((leader.Execute("c1", op), follower.Execute("c1", op)).Item1)],
             1024
         );
@@ -111,7 +111,7 @@ public sealed class ReplicatedStateTests
         var replica = NewReplica();
         Execute(replica, "c1", Command("put", "large", new('x', 1 << 20)));
         var (open, batches) = (new TaskCompletionSource(), new List<long>());
-        var batcher = new CallBatcher([Lane], 64 << 10);
+        var batcher = CallBatcher.Over([Lane], 64 << 10);
         var calls = Enumerable.Range(0, 100).Select(i => i % 25 == 10 ? Command("get", "large") : Command("count"));
         var answers = calls.Select(call => batcher.SubmitAsync(call, Forever, Cancel)).ToList();
         var withdrawn = batcher.SubmitAsync(Command("count"), TimeSpan.Zero, Cancel);
@@ -141,7 +141,7 @@ public sealed class ReplicatedStateTests
     {
         var replica = NewReplica();
         var sent = Channel.CreateUnbounded<(int Calls, Action Answer)>();
-        var batcher = new CallBatcher([Lane, Lane], 64 << 10);
+        var batcher = CallBatcher.Over([Lane, Lane], 64 << 10);
         var calls = Submit(22);
         var (first, second) = (await NextAsync(), await NextAsync());
         Assert.Equal((1, 1), (first.Calls, second.Calls));
@@ -172,7 +172,7 @@ public sealed class ReplicatedStateTests
         {
             var result = new TaskCompletionSource<PagedValue>();
             sent.Writer.TryWrite(
-                (CallBatch.Decode(op)!.Calls.Count, () => result.SetResult(replica.Execute("c1", op)))
+                (CallBatch.Decode(op.Pages)!.Calls.Count, () => result.SetResult(replica.Execute("c1", op)))
             );
             return result.Task;
         }
@@ -182,7 +182,7 @@ public sealed class ReplicatedStateTests
     public async Task Callers_that_time_out_or_call_again_never_strand_a_queued_call()
     {
         var replica = NewReplica();
-        var batcher = new CallBatcher([Lane, Lane, Lane], 2 << 10);
+        var batcher = CallBatcher.Over([Lane, Lane, Lane], 2 << 10);
         var answered = await Task.WhenAll(Enumerable.Range(0, 40).Select(CallAsync));
         var counts = answered.SelectMany(Texts).ToList();
         Assert.Equal(counts.Count, counts.Distinct().Count());
@@ -218,7 +218,7 @@ public sealed class ReplicatedStateTests
     public async Task A_failed_lane_loses_only_its_own_batch()
     {
         var replica = NewReplica();
-        var batcher = new CallBatcher(
+        var batcher = CallBatcher.Over(
             [_ => throw new IOException("disk"), op => Task.FromResult(replica.Execute("c1", op))],
             1024
         );

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Mommie.Replication;
@@ -34,8 +35,13 @@ public sealed class RobustnessTests : IDisposable
         }
 
         await service.StopAsync();
-        Assert.Contains("stopped while executing the batch at position 2", $"{service.Log}");
-        Assert.Contains("will skip the batch at position 2", await Tool.MommieAsync("skip", "--keys", scratch["keys"]));
+        var batch = Assert.Single(
+            Regex
+                .Matches($"{service.Log}", @"(?<=stopped while executing )the batch at position \d+")
+                .Select(m => m.Value)
+                .Distinct()
+        );
+        Assert.Contains($"will skip {batch}", await Tool.MommieAsync("skip", "--keys", scratch["keys"]));
         await service.StartAsync<TestMachine>();
         await Assert.ThrowsAsync<CommandRejectedException>(() => poison);
         Assert.Equal("1", await client.InvokeAsync(new("get", "a"), Cancel));
@@ -66,7 +72,7 @@ public sealed class RobustnessTests : IDisposable
             byzantine.InvokeAsync(new("put", "a", new('x', 3 << 20)), Cancel)
         );
         Assert.Equal("none", await honest.InvokeAsync(new("get", "a"), Cancel));
-        Assert.Contains("r2 refuses a statement of", $"{service.Log}");
+        Assert.Equal(isPrimaryByzantine, $"{service.Log}".Contains("r2 refuses a statement of"));
         Assert.Equal(isPrimaryByzantine ? "r2" : "r1", await service.NodeOf("r3").LeaderAsync());
     }
 

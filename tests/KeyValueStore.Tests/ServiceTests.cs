@@ -40,11 +40,10 @@ public sealed class ServiceTests : IDisposable
             Assert.All(await Task.WhenAll(reads), value => Assert.True(value == large));
         }
 
-        // This call is still open when its client stops, and is answered after the restart, to nobody.
+        // This call is given up, and is not sent when its caller starts again.
         await service.StopAsync();
         await using (var impatient = service.Connect(0.3, "c1"))
         {
-            await impatient.Connection.Started;
             await Assert.ThrowsAsync<OutcomeUnknownException>(() => impatient.InvokeAsync(new("count"), Cancel));
         }
 
@@ -52,7 +51,7 @@ public sealed class ServiceTests : IDisposable
         var next = restarted.InvokeAsync(new("get", "large"), Cancel);
         await service.StartAsync<TestMachine>();
         Assert.True(await next == large);
-        Assert.Equal("202", await restarted.InvokeAsync(new("count"), Cancel));
+        Assert.Equal("201", await restarted.InvokeAsync(new("count"), Cancel));
         Assert.DoesNotContain("differ", $"{service.Log}");
     }
 

@@ -25,8 +25,9 @@ internal sealed class StoreProcesses : IDisposable
     private volatile Func<string, string, bool> isCut = (_, _) => false;
 
     /// <summary>Makes keys and starts all processes. If it can be partitioned, each link passes through its own proxy.</summary>
-    public StoreProcesses(string protocol, bool canPartition)
+    public StoreProcesses(string protocol, bool canPartition, string? replicaAssembly = null)
     {
+        ReplicaAssembly = replicaAssembly ?? StoreAssembly;
         using (var keys = Spawn("keys", StoreAssembly, "keys", "--protocol", protocol, "--keys", Keys))
         {
             keys.WaitForExit();
@@ -64,7 +65,15 @@ internal sealed class StoreProcesses : IDisposable
     public string Keys => Path.Combine(root, "keys");
 
     /// <summary>The application that replicas run from their next start.</summary>
-    public string ReplicaAssembly { get; set; } = StoreAssembly;
+    public string ReplicaAssembly { get; set; }
+
+    public int ProcessIdOf(string name) => running[name].Id;
+
+    public long ResidentBytes(string name)
+    {
+        running[name].Refresh();
+        return running[name].WorkingSet64;
+    }
 
     public bool HasLogged(string text)
     {

@@ -6,6 +6,9 @@ namespace KeyValueStore.Tests;
 /// <summary>The tool and the store as processes, in the build that the tests came with.</summary>
 internal static class Tool
 {
+    /// <summary>Also runs a replica; see <see cref="EntryPoint"/>.</summary>
+    public const string TestAssembly = "KeyValueStore.Tests.dll";
+
     public static string PathOf(string assembly) => Path.Combine(AppContext.BaseDirectory, assembly);
 
     public static Process Start(string assembly, params string[] arguments) =>

@@ -26,10 +26,12 @@ internal sealed class TextbookClient : IStoreClient, IHostedService, IAsyncDispo
         {
             Logger = logger,
         };
-        (gateway, timeout) = (new(setups), options.Timeout);
+        (gateway, timeout, ReplicaCount) = (new(setups), options.Timeout, keys.Members("R").Count);
     }
 
     public IEnumerable<string> Clients => gateway.Clients.Select(client => client.Name);
+
+    public int ReplicaCount { get; }
 
     public async Task<Lookup> InvokeAsync(Command command, CancellationToken cancellation)
     {

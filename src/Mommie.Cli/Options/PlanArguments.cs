@@ -100,11 +100,7 @@ internal sealed class PlanArguments
                     .Select(w => Assignments.Size(w)!.Value)
                     .GroupBy(p => p.Name, p => p.Count)
                     .ToDictionary(g => g.Key, g => g.Last()),
-                Timeouts = Arguments
-                    .Items(parse.GetRequiredValue(Timeouts))
-                    .Select(w => Time(w)!.Value)
-                    .GroupBy(p => p.Name, p => p.Microseconds)
-                    .ToDictionary(g => g.Key, g => g.Last()),
+                Timeouts = ReadTimeouts(parse),
                 AllowUnproved = parse.GetValue(AllowUnproved),
                 Solver = parse.GetValue(Solver) ?? "",
             },
@@ -114,6 +110,22 @@ internal sealed class PlanArguments
             )!,
             UsesAddresses = parse.GetResult(Addresses) is not null,
         };
+
+    /// <summary>What a command line with only <see cref="Timeouts"/>, <see cref="Mechanisms"/> and <see cref="Solver"/> says.</summary>
+    internal PreparationOptions ReadSettings(ParseResult parse) =>
+        new()
+        {
+            Plan = new PlanOptions { Timeouts = ReadTimeouts(parse), Solver = parse.GetValue(Solver) ?? "" },
+            Mechanisms = parse.GetValue(Mechanisms),
+            FirstAddress = null,
+        };
+
+    private Dictionary<string, long> ReadTimeouts(ParseResult parse) =>
+        Arguments
+            .Items(parse.GetRequiredValue(Timeouts))
+            .Select(w => Time(w)!.Value)
+            .GroupBy(p => p.Name, p => p.Microseconds)
+            .ToDictionary(g => g.Key, g => g.Last());
 
     private static (string Name, long Microseconds)? Time(string word) =>
         Assignments.Split(word) is var (name, value) && Quantities.Microseconds(value) is > 0 and var time

@@ -44,7 +44,7 @@ internal sealed class StatusSurvey(CancellationToken cancel)
     }
 
     private static string NameOf(string directory) =>
-        Path.GetFileName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory)));
+        Path.GetFileName(Path.TrimEndingDirectorySeparator(PlanFiles.HostOf(Path.GetFullPath(directory))));
 
     private static string? ReadStatusFile(string directory)
     {

@@ -1,3 +1,5 @@
+using System.Formats.Tar;
+using System.Text;
 using Mommie.Api;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Plans;
@@ -8,6 +10,9 @@ namespace Mommie.Deploying.Kubernetes;
 /// <summary>The directories that <c>mommie keys</c> made, as objects: a Secret and a ConfigMap for each principal.</summary>
 internal static class KeyObjects
 {
+    /// <summary>The one file in the Secret of an application's host, which unpacks it into its volume at its first start.</summary>
+    internal const string Archive = "keys.tar";
+
     /// <summary>Reads the directories.</summary>
     /// <exception cref="InputException">One is missing or cannot be read.</exception>
     internal static IEnumerable<YamlMap> Of(Estate estate, string keys)
@@ -15,6 +20,17 @@ internal static class KeyObjects
         foreach (var member in estate.Everybody)
         {
             var directory = Path.Combine(keys, member.Name);
+            if (estate.IsHosted)
+            {
+                yield return Object(
+                    "Secret",
+                    Names.Of(estate, member),
+                    ("type", "Opaque"),
+                    ("data", Yaml.Map((Archive, Packed(directory))))
+                );
+                continue;
+            }
+
             var plan = Path.Combine(directory, "plan.json");
             if (!File.Exists(plan))
                 throw new InputException(
@@ -68,6 +84,47 @@ internal static class KeyObjects
     // Limits, the backup and the service format come from `keys`, not from the deployment.
     private static string HashOfCurrentSettings(Plan plan) =>
         PlanText.HashOf(plan with { Backup = null, ServiceFormat = null, Limits = null, Revision = null });
+
+    // Only what `mommie keys` or `mommie card` has written, and no times or owners, so that the output is reproducible.
+    private static string Packed(string directory)
+    {
+        if (!File.Exists(Path.Combine(directory, "service.json")))
+            throw new InputException(
+                "MOM8002",
+                directory,
+                "there are no keys of a service's replica here",
+                "Name the directory that `mommie keys` or `mommie card` made."
+            );
+        string[] files = ["plan.json", "service.json", "host.json", "caller.key"];
+        string[] folders = ["secret", "public", "standby"];
+        var paths = files
+            .Select(file => Path.Combine(directory, file))
+            .Where(File.Exists)
+            .Concat(
+                folders
+                    .Select(folder => Path.Combine(directory, folder))
+                    .Where(Directory.Exists)
+                    .SelectMany(Directory.EnumerateFiles)
+            );
+        using var archive = new MemoryStream();
+        using (var writer = new TarWriter(archive, TarEntryFormat.Ustar, leaveOpen: true))
+        {
+            foreach (var path in paths.Order(StringComparer.Ordinal))
+                writer.WriteEntry(
+                    new UstarTarEntry(
+                        TarEntryType.RegularFile,
+                        Path.GetRelativePath(directory, path).Replace('\\', '/')
+                    )
+                    {
+                        DataStream = new MemoryStream(Encoding.UTF8.GetBytes(Text(path))),
+                        Mode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
+                        ModificationTime = DateTimeOffset.UnixEpoch,
+                    }
+                );
+        }
+
+        return Convert.ToBase64String(archive.ToArray());
+    }
 
     private static List<(string, object?)> Contents(string directory) =>
         !Directory.Exists(directory)

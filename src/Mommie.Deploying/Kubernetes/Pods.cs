@@ -29,7 +29,14 @@ internal static class Pods
         );
         var probes = new Probes(Monitoring.ContainerPort(estate, Port));
         var probe = Yaml.Map(("exec", Yaml.Map(("command", new[] { "test", "-e", Ready }))), ("periodSeconds", 5));
-        YamlMap[] ports = [Yaml.Map(("name", "nodes"), ("containerPort", Port)), .. probes.Ports];
+        YamlMap[] ports =
+        [
+            Yaml.Map(("name", "nodes"), ("containerPort", Port)),
+            .. probes.Ports,
+            .. estate.IsHosted
+                ? [Yaml.Map(("name", "http"), ("containerPort", estate.Options.HttpPort))]
+                : Array.Empty<YamlMap>(),
+        ];
         return Yaml.Map(
             (
                 "metadata",
@@ -40,7 +47,9 @@ internal static class Pods
                 Spec(
                     estate,
                     service,
-                    ["--listen", $"[::]:{Port}", .. probes.IsOn ? probes.Words : ["--ready", Ready]],
+                    estate.IsHosted
+                        ? probes.Words
+                        : ["--listen", $"[::]:{Port}", .. probes.IsOn ? probes.Words : ["--ready", Ready]],
                     [("topologySpreadConstraints", new[] { spread })],
                     [("ports", ports), .. probes.IsOn ? Probes.OfContainer : [("readinessProbe", probe)]]
                 )
@@ -78,12 +87,15 @@ internal static class Pods
         params (string, object?)[] ofContainer
     )
     {
-        var words = estate.Words(member, $"{Programs}/{estate.ProgramFile}", Home, s => Names.AddressOf(estate, s));
+        var words = estate.IsHosted
+            ? estate.HostWords(member, Home, new("::", estate.Options.HttpPort))
+            : estate.Words(member, $"{Programs}/{estate.ProgramFile}", Home, s => Names.AddressOf(estate, s));
         // Whoever attaches to the pod calls.
         string[] calls = member.IsCalled ? ["--shell"] : [];
         var container = Yaml.Map([
             ("name", "node"),
             ("image", estate.Options.Image),
+            ("command", estate.Options.ServiceHost is { } host ? new[] { Quoting.Kubernetes(host) } : null),
             ("args", words.Concat(more).Concat(calls).Select(Quoting.Kubernetes)),
             ("stdin", member.IsCalled ? true : null),
             (
@@ -96,14 +108,7 @@ internal static class Pods
                 }
             ),
             .. ofContainer,
-            (
-                "securityContext",
-                Yaml.Map(
-                    ("allowPrivilegeEscalation", false),
-                    ("readOnlyRootFilesystem", true),
-                    ("capabilities", Yaml.Map(("drop", new[] { "ALL" })))
-                )
-            ),
+            ("securityContext", Confinement),
             ("volumeMounts", Mounts(estate)),
         ]);
         return Yaml.Map([
@@ -119,9 +124,36 @@ internal static class Pods
                     ("seccompProfile", Yaml.Map(("type", "RuntimeDefault")))
                 )
             ),
+            ("initContainers", estate.IsHosted ? new[] { Installer(estate) } : null),
             ("containers", new[] { container }),
             ("volumes", Volumes(estate, member)),
         ]);
+    }
+
+    private static YamlMap Confinement =>
+        Yaml.Map(
+            ("allowPrivilegeEscalation", false),
+            ("readOnlyRootFilesystem", true),
+            ("capabilities", Yaml.Map(("drop", new[] { "ALL" })))
+        );
+
+    // A host replaces its keys at each handover, so it needs them in its volume. The Secret can be deleted afterwards.
+    private static YamlMap Installer(Estate estate)
+    {
+        const string Script =
+            $"cd {Home} && test -e installed || (tar -xf {Programs}/{KeyObjects.Archive} --no-overwrite-dir && sync && touch installed)";
+        YamlMap[] mounts =
+        [
+            Yaml.Map(("name", "state"), ("mountPath", Home)),
+            Yaml.Map(("name", "secret"), ("mountPath", Programs), ("readOnly", true)),
+        ];
+        return Yaml.Map(
+            ("name", "keys"),
+            ("image", estate.Options.Image),
+            ("command", new[] { "sh", "-c", Script }),
+            ("securityContext", Confinement),
+            ("volumeMounts", mounts)
+        );
     }
 
     private static YamlMap Variable(string name, string value) => Yaml.Map(("name", name), ("value", value));
@@ -129,10 +161,14 @@ internal static class Pods
     private static IEnumerable<YamlMap> Mounts(Estate estate)
     {
         yield return Yaml.Map(("name", "state"), ("mountPath", Home));
-        yield return Mount("secret", $"{Home}/secret");
-        yield return Mount("public", $"{Home}/public");
-        yield return Mount("public", $"{Home}/plan.json", "plan.json");
-        if (estate.Options.Application is null)
+        if (!estate.IsHosted)
+        {
+            yield return Mount("secret", $"{Home}/secret");
+            yield return Mount("public", $"{Home}/public");
+            yield return Mount("public", $"{Home}/plan.json", "plan.json");
+        }
+
+        if (estate.Options.Application is null && !estate.IsHosted)
             yield return Mount("program", Programs);
         yield return Yaml.Map(("name", "scratch"), ("mountPath", Scratch));
 
@@ -146,8 +182,9 @@ internal static class Pods
         // Read by the owner and the group alone. Who has no keys has no Secret.
         var secret = Yaml.Map(("secretName", name), ("defaultMode", 0b100_100_000), ("optional", true));
         yield return Yaml.Map(("name", "secret"), ("secret", secret));
-        yield return Yaml.Map(("name", "public"), ("configMap", Yaml.Map(("name", name))));
-        if (estate.Options.Application is null)
+        if (!estate.IsHosted)
+            yield return Yaml.Map(("name", "public"), ("configMap", Yaml.Map(("name", name))));
+        if (estate.Options.Application is null && !estate.IsHosted)
             yield return Yaml.Map(("name", "program"), ("configMap", Yaml.Map(("name", estate.Name))));
         yield return Yaml.Map(("name", "scratch"), ("emptyDir", Yaml.Map()));
     }

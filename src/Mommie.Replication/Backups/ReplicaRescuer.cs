@@ -1,3 +1,4 @@
+using Mommie.Replication.Epochs;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Replicas;
 using Mommie.Runtime.Hosting.Nodes;
@@ -30,20 +31,21 @@ internal static class ReplicaRescuer
     /// <exception cref="Runtime.Modules.Logs.LogException">The replica is running, or its log is missing or damaged.</exception>
     public static async Task<RescueReport> WriteAsync(string directory, string path, CancellationToken cancellation)
     {
-        var keys = ServiceDirectory.Read(directory);
+        var keys = ServiceDirectory.Read(PlanFiles.Current(directory));
         using var replica = OpenReplica(keys);
-        var files = new ReplicaFiles(directory);
+        var files = new ReplicaFiles(keys.Root);
         var recorder = new Recorder(keys.Operator, files.Skipped);
         var unconfirmed = Replay(keys, replica, recorder, path + ".scratch", cancellation);
         var origin =
             recorder.Start is null && keys.Plan.Backup is not null
-                ? BackupFile.Read(Path.Combine(directory, BackupFile.Name))
+                ? BackupFile.Read(Path.Combine(keys.Root, BackupFile.Name))
                 : null;
-        var start = recorder.Start is { } snapshot ? ServiceHeader.Split(snapshot).Header : null;
+        var start = recorder.Start is { } snapshot ? ServiceSnapshot.Split(snapshot).Header : null;
         var rescue = new Rescue(
             origin is null ? null : (origin.Header, origin.Pages),
             recorder.Start,
-            recorder.Batches
+            recorder.Batches,
+            HostDirectory.InitialRecord(keys, Chain.Load(PlanFiles.HostOf(keys.Root)))
         );
         var content = new PinnedSnapshot(recorder.Position, rescue.ToPages());
         var header = new BackupHeader(
@@ -51,7 +53,7 @@ internal static class ReplicaRescuer
             start?.Version ?? origin?.Header.Version ?? 1,
             IsFinal: false,
             content.Length,
-            start?.Format ?? keys.Format,
+            start?.CodecFormat ?? keys.CodecFormat,
             IsRescue: true
         );
         var hash = await BackupFile
@@ -70,7 +72,7 @@ internal static class ReplicaRescuer
             );
         }
 
-        var named = Path.GetFileName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(keys.Root)));
+        var named = Path.GetFileName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(PlanFiles.HostOf(keys.Root))));
         string? firstError = null;
         foreach (var name in keys.Replicas.OrderBy(name => name != named))
         {
@@ -138,7 +140,7 @@ internal static class ReplicaRescuer
 
         public PagedValue Execute(string client, PagedValue op)
         {
-            Batches.Add(new(client == operatorName, skipped.Contains(++Position) ? Nothing : op));
+            Batches.Add(new(client, client == operatorName, skipped.Contains(++Position), op));
             return Nothing;
         }
 
@@ -148,7 +150,7 @@ internal static class ReplicaRescuer
         {
             if (snapshot.Pages.Count > 0)
             {
-                (Start, Position) = (snapshot, ServiceHeader.Split(snapshot).Header.Position);
+                (Start, Position) = (snapshot, ServiceSnapshot.Split(snapshot).Header.Position);
                 Batches.Clear();
             }
         }

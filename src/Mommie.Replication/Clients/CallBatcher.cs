@@ -1,10 +1,14 @@
 using Mommie.Replication.Messages;
+using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Clients;
 
 /// <summary>One of the protocol's clients: has an <c>Op</c> executed, and returns its <c>Result</c>.</summary>
 internal delegate Task<PagedValue> Lane(PagedValue op);
+
+/// <summary>A lane or a session. It may give up, with no answers, once nobody waits for the batch.</summary>
+internal delegate Task<AnswerBatch> BatchLane(CallBatch batch, Func<bool> isAbandoned);
 
 /// <summary>
 /// Packs concurrent calls into batches. Each lane has one batch in flight, and then takes the calls that have queued up, so
@@ -14,14 +18,17 @@ internal delegate Task<PagedValue> Lane(PagedValue op);
 /// A batch costs as much as a hundred calls. Under load a free lane therefore waits, as in Nagle's algorithm, until as many
 /// calls are queued as are in flight. It also lets callers that were just answered resume first, since many call again.
 /// </remarks>
-internal sealed class CallBatcher(IReadOnlyCollection<Lane> lanes, int maxBatchBytes)
+internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxBatchBytes)
 {
+    /// <summary>For the headers of a batch, its envelope, and the protocol's call that carries it.</summary>
+    public const int OverheadBytes = 256;
+
     // With no more calls than this in flight, a free lane does not wait for the queue to grow.
     private const int LightLoad = 8;
 
     private readonly Lock gate = new();
     private readonly LinkedList<PendingCall> queue = [];
-    private readonly Stack<Lane> idle = new(lanes.Reverse());
+    private readonly Stack<BatchLane> idle = new(lanes.Reverse());
     private int running = lanes.Count;
     private long queuedBytes;
     private int inFlight;
@@ -35,6 +42,26 @@ internal sealed class CallBatcher(IReadOnlyCollection<Lane> lanes, int maxBatchB
         queue.Count > 0
         && (queuedBytes >= maxBatchBytes || (resuming == 0 && (inFlight <= LightLoad || queue.Count >= inFlight)));
 
+    public static CallBatcher Over(IReadOnlyCollection<Lane> lanes, int maxBatchBytes) =>
+        new(
+            [
+                .. lanes.Select(lane =>
+                    (BatchLane)(
+                        async (batch, _) => AnswerBatch.Decode(await lane(batch.Encode()).ConfigureAwait(false))
+                    )
+                ),
+            ],
+            maxBatchBytes
+        );
+
+    /// <summary>Leaves room for the deadlines that an envelope adds to the smallest calls.</summary>
+    public static int BatchBytes(HostLimits limits) => Math.Min(256 << 10, (limits.CallBytes - OverheadBytes) / 3);
+
+    public static OutcomeUnknownException TimedOut(TimeSpan timeout) =>
+        new(
+            $"no answer within {timeout.TotalSeconds:0.###} s: the outcome is unknown, and the command may still take effect"
+        );
+
     /// <exception cref="OutcomeUnknownException">No answer came.</exception>
     public async Task<Answer> SubmitAsync(Call call, TimeSpan timeout, CancellationToken cancellation)
     {
@@ -47,9 +74,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<Lane> lanes, int maxBatchB
         }
         catch (TimeoutException e) when (e is not OutcomeUnknownException)
         {
-            throw new OutcomeUnknownException(
-                $"no answer within {timeout.TotalSeconds:0.###} s: the outcome is unknown, and the command may still take effect"
-            );
+            throw TimedOut(timeout);
         }
         finally
         {
@@ -139,9 +164,9 @@ internal sealed class CallBatcher(IReadOnlyCollection<Lane> lanes, int maxBatchB
                     batch.Seen,
                     batch.Nodes.ConvertAll(node => node.Value.Call)
                 );
-                var answering = batch.Lane(calls.Encode());
+                var answering = batch.Lane(calls, batch.IsAbandoned);
                 Dispatch();
-                Complete(batch, AnswerBatch.Decode(await answering.ConfigureAwait(false)));
+                Complete(batch, await answering.ConfigureAwait(false));
             }
             catch (Exception e)
             {
@@ -220,7 +245,10 @@ internal sealed class CallBatcher(IReadOnlyCollection<Lane> lanes, int maxBatchB
         }
     }
 
-    private sealed record Batch(Lane Lane, List<LinkedListNode<PendingCall>> Nodes, Outcome Seen);
+    private sealed record Batch(BatchLane Lane, List<LinkedListNode<PendingCall>> Nodes, Outcome Seen)
+    {
+        public bool IsAbandoned() => Nodes.TrueForAll(node => node.Value.Answer.Task.IsCompleted);
+    }
 
     private sealed record PendingCall(Call Call)
     {

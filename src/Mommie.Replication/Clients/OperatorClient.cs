@@ -3,25 +3,47 @@ using Microsoft.Extensions.Logging;
 using Mommie.Replication.Backups;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Messages;
+using Mommie.Replication.Replicas;
 
 namespace Mommie.Replication.Clients;
 
 /// <summary>Backs up or upgrades a service, as its operator's client.</summary>
-internal sealed class OperatorClient : IAsyncDisposable
+internal sealed class OperatorClient(ReplicationOptions options, ILogger logger) : IAsyncDisposable
 {
-    public OperatorClient(ReplicationOptions options, ILogger logger)
-    {
-        var keys = ServiceDirectory.Read(options.Keys);
-        Connection = new(keys, [keys.Operator], options, logger);
-    }
-
-    public ServiceConnection Connection { get; }
+    public ServiceConnection Connection { get; } = ServiceConnection.OfOperator(options, logger);
 
     public Task UpgradeAsync(int version, CancellationToken cancellation) =>
         PingAndCallAsync(Call.Of(CallKind.Upgrade, version), cancellation);
 
-    public Task RaiseFormatAsync(int format, CancellationToken cancellation) =>
-        PingAndCallAsync(Call.Of(CallKind.RaiseFormat, format), cancellation);
+    /// <exception cref="ReconfigurationException">A replica cannot run format 3.</exception>
+    public async Task RaiseFormatAsync(int format, bool isForced, CancellationToken cancellation)
+    {
+        await PingAsync(cancellation).ConfigureAwait(false);
+        if (Connection.Sessions is null)
+        {
+            await (
+                format == ServiceHeader.SessionFormat
+                    ? Adoption.RunAsync(Connection, ServiceDirectory.Read(options.Keys), isForced, cancellation)
+                    : Connection.CallAsync(Call.Of(CallKind.RaiseFormat, format), cancellation)
+            ).ConfigureAwait(false);
+        }
+    }
+
+    /// <exception cref="TimeoutException">The service does not answer.</exception>
+    public async Task PingAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            await Connection.CallAsync(Call.Of(CallKind.Ping), cancellation).ConfigureAwait(false);
+        }
+        catch (OutcomeUnknownException e) when (e.InnerException is null)
+        {
+            var connected = await Connection.ConnectedReplicasAsync().ConfigureAwait(false);
+            throw new TimeoutException(
+                $"the service does not answer, and nothing was changed: {connected} of {Connection.ReplicaCount} replicas are connected"
+            );
+        }
+    }
 
     /// <summary>Writes a backup. Every part is the answer to an ordered call, so the protocol vouches for it.</summary>
     public async Task<(BackupHeader Header, string Hash)> BackupAsync(
@@ -40,22 +62,11 @@ internal sealed class OperatorClient : IAsyncDisposable
 
     public ValueTask DisposeAsync() => Connection.DisposeAsync();
 
-    // An unanswered call stays in this client's log, and runs at its next start. One that cannot be undone is therefore only
-    // sent to a service that answers.
+    // Before format 3, an unanswered call stays in this client's log, and runs at its next start. One that cannot be undone is
+    // therefore only sent to a service that answers.
     private async Task<ReadOnlyMemory<byte>> PingAndCallAsync(Call call, CancellationToken cancellation)
     {
-        try
-        {
-            await Connection.CallAsync(Call.Of(CallKind.Ping), cancellation).ConfigureAwait(false);
-        }
-        catch (OutcomeUnknownException e) when (e.InnerException is null)
-        {
-            var connected = await Connection.ConnectedReplicasAsync().ConfigureAwait(false);
-            throw new TimeoutException(
-                $"the service does not answer, and nothing was changed: {connected} of {Connection.ReplicaCount} replicas are connected"
-            );
-        }
-
+        await PingAsync(cancellation).ConfigureAwait(false);
         return await Connection.CallAsync(call, cancellation).ConfigureAwait(false);
     }
 

@@ -3,7 +3,6 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Mommie.Replication.Clients;
 using Mommie.Replication.Codecs;
-using Mommie.Replication.Hosting;
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Nodes;
@@ -24,12 +23,12 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     // The format that the service is known to have reached.
     private volatile CodecContext format;
 
-    /// <summary>Opens the clients' directories, and connects in the background.</summary>
+    /// <summary>Reads a credential, and connects in the background.</summary>
     /// <param name="options">The keys, and which clients this process uses.</param>
     /// <param name="logger">The log.</param>
     /// <param name="commandCodec">Encodes commands; JSON by default.</param>
     /// <param name="resultCodec">Decodes results; JSON by default.</param>
-    /// <exception cref="SettingException">A directory is missing, damaged, or in use by another process.</exception>
+    /// <exception cref="SettingException">A directory is missing or damaged. Before service format 3, also if another process uses it.</exception>
     public ReplicatedClient(
         ReplicationOptions options,
         ILogger? logger = null,
@@ -42,14 +41,16 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
             JsonCodec<TCommand>.For(Usage.Command, commandCodec),
             resultCodec ?? Codec.Json<TResult>()
         );
-        var keys = ServiceDirectory.Read(options.Keys);
-        var (clients, log) = (keys.ClientsFor(options), logger ?? NullLogger.Instance);
-        format = new(keys.Format, member => ReplicationLog.Lossy(log, clients[0], member));
-        Connection = new(keys, clients, options, log);
+        var log = logger ?? NullLogger.Instance;
+        Connection = ServiceConnection.OfCaller(options, log);
+        format = new(Connection.CodecFormat, member => ReplicationLog.Lossy(log, Clients[0], member));
     }
 
-    /// <summary>The principals through which this process calls. Each has one batch in flight at a time.</summary>
+    /// <summary>The name of the credential with which this process calls; before service format 3, its clients.</summary>
     public IReadOnlyList<string> Clients => Connection.Clients;
+
+    /// <summary>The number of replicas in the latest epoch that this client knows of.</summary>
+    public int ReplicaCount => Connection.ReplicaCount;
 
     internal ServiceConnection Connection { get; }
 
@@ -57,7 +58,7 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     /// <param name="command">The command.</param>
     /// <param name="cancellation">Ends the wait. As after a timeout, the outcome is then unknown.</param>
     /// <returns>The state machine's result.</returns>
-    /// <exception cref="CallRefusedException">The command cannot be serialised or is too large; it was not sent.</exception>
+    /// <exception cref="CallRefusedException">The command cannot be serialised or is too large, or the credential is not valid; it was not sent.</exception>
     /// <exception cref="CommandRejectedException">The replicas rejected the command.</exception>
     /// <exception cref="CommandFailedException">The command was executed and has no usable result.</exception>
     /// <exception cref="ServiceClosedException">A final backup has closed the service.</exception>

@@ -1,141 +1,236 @@
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Epochs;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Messages;
-using Mommie.Replication.Protocols;
-using Mommie.Runtime;
+using Mommie.Replication.Network;
+using Mommie.Replication.Replicas;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Hosting.Nodes;
 using Mommie.Runtime.Nodes;
-using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Clients;
 
-/// <summary>Runs some of the protocol's clients in this process, and sends untyped calls through them.</summary>
+/// <summary>
+/// Sends untyped calls to a service: in sessions, or before format 3 through the protocol's clients in this process. It follows
+/// the service from one to the other.
+/// </summary>
 internal sealed class ServiceConnection : IAsyncDisposable
 {
-    private const int MaxBatchBytes = 256 << 10;
-
-    // For the headers of the batch, and of the protocol's call that carries it.
-    private const int OverheadBytes = 256;
-
     // The limit of a timer.
     private static readonly TimeSpan LongestTimeout = TimeSpan.FromDays(49);
+    private static readonly TimeSpan ProbePeriod = TimeSpan.FromSeconds(5);
 
-    private readonly ServiceProtocol protocol;
-    private readonly ClientGateway gateway;
-    private readonly CallBatcher batcher;
-    private readonly ILogger logger;
+    private readonly ServiceDirectory? keys;
+    private readonly LaneSet? lanes;
+    private readonly HostLimits limits;
+    private readonly string? preferred;
     private readonly TimeSpan timeout;
-    private readonly int maxCallBytes;
-    private volatile bool isDisposed;
+    private readonly CancellationTokenSource disposing = new();
+    private readonly SemaphoreSlim enrolling = new(1);
+    private readonly Task following;
+    private volatile SessionClient? sessions;
+    private Task? disposed;
 
-    /// <exception cref="SettingException">A client's directory is missing, damaged or in use.</exception>
-    public ServiceConnection(
-        ServiceDirectory keys,
-        IReadOnlyList<string> names,
+    /// <exception cref="SettingException">A directory is missing or damaged; before format 3, also if it is in use.</exception>
+    private ServiceConnection(
+        CallerDirectory? caller,
+        Func<ServiceDirectory, IReadOnlyList<string>> lanesOf,
         ReplicationOptions options,
         ILogger logger
     )
     {
-        (protocol, this.logger, timeout) = (keys.Protocol, logger, Checked(options.Timeout));
-        (Clients, ReplicaCount) = (names, keys.Replicas.Count);
-        (gateway, var limits) = OpenGateway(keys, options);
-        maxCallBytes = limits.CallBytes - OverheadBytes;
-        batcher = new(
-            [.. names.Select(name => (Lane)(op => SubmitAsync(new(name), op)))],
-            Math.Min(MaxBatchBytes, maxCallBytes)
-        );
-        Started = gateway.StartAsync();
+        (timeout, preferred, limits) = (Checked(options.Timeout), options.Replica, options.Limits);
+        var chain = caller?.ReadChain();
+        if (chain?.Head.Configuration.HasClientLanes != false)
+        {
+            keys = ServiceDirectory.Read(options.Keys);
+            var names = lanesOf(keys);
+            if (keys.Format >= ServiceHeader.SessionFormat)
+            {
+                throw new SettingException(
+                    $"{keys.DirectoryOf(names[0])} lacks {Credential.FileName} or {Chain.FileName}"
+                );
+            }
+
+            lanes = new(keys, names, logger, (name, application) => keys.Open(name, application, options));
+            (limits, caller) = (lanes.Limits, CallerDirectory.All(keys.DirectoryOf(names[0])).FirstOrDefault());
+        }
+        else if (ServiceDirectory.TryRead(caller!.Location) is { } first)
+        {
+            PlanLimits.TryApply(first.Plan, options.Limits, out limits, out _);
+        }
+
+        sessions = caller is null ? null : new(caller, caller.ReadChain(), lanes, preferred, limits);
+        Clients = lanes?.Names ?? (options.Clients.Count > 0 ? [.. options.Clients.Distinct()] : [caller!.Name]);
+        Started = lanes?.StartAsync() ?? Task.CompletedTask;
+        following = Task.Run(FollowAsync);
     }
 
     public IReadOnlyList<string> Clients { get; }
 
-    public int ReplicaCount { get; }
+    /// <summary>Null before format 3.</summary>
+    public SessionClient? Sessions => sessions;
 
-    /// <summary>Completes when the clients have recovered their logs.</summary>
+    /// <summary>The format in which the service is known to encode commands.</summary>
+    public int CodecFormat => sessions is null ? keys!.CodecFormat : CodecContext.LatestFormat;
+
+    public int ReplicaCount => sessions?.Chain.Head.Members.Count ?? keys!.Replicas.Count;
+
+    /// <summary>Completes when the protocol's clients, if there are any here, have recovered their logs.</summary>
     public Task Started { get; }
 
-    /// <inheritdoc cref="ClientGateway.Completion"/>
-    public Task Completion => gateway.Completion;
+    /// <summary>Fails if those clients have had to stop.</summary>
+    public Task Completion => lanes?.Completion ?? Task.CompletedTask;
+
+    private bool UsesLanes => sessions?.UsesLanes != false;
+
+    /// <inheritdoc cref="ServiceConnection(CallerDirectory, Func{ServiceDirectory, IReadOnlyList{string}}, ReplicationOptions, ILogger)"/>
+    public static ServiceConnection OfCaller(ReplicationOptions options, ILogger logger) =>
+        new(CallerDirectory.For(options), keys => keys.ClientsFor(options), options, logger);
+
+    /// <inheritdoc cref="OfCaller"/>
+    public static ServiceConnection OfOperator(ReplicationOptions options, ILogger logger) =>
+        new(CallerDirectory.OfOperator(options.Keys), keys => [keys.Operator], options, logger);
 
     /// <summary>Has a call executed, and returns the payload of its answer.</summary>
     public async Task<ReadOnlyMemory<byte>> CallAsync(Call call, CancellationToken cancellation) =>
         (await SendAsync(call, cancellation).ConfigureAwait(false)).PayloadOrThrow();
 
     /// <summary>Has a call executed, and returns its answer.</summary>
-    public Task<Answer> SendAsync(Call call, CancellationToken cancellation)
+    public async Task<Answer> SendAsync(Call call, CancellationToken cancellation)
     {
-        if (call.Payload.Length > maxCallBytes)
+        if (limits.CallBytes - CallBatcher.OverheadBytes is var most && call.Payload.Length > most)
         {
             throw new CallRefusedException(
-                $"the command takes {call.Payload.Length} bytes, and the limit is {maxCallBytes}: split it into smaller ones"
+                $"the command takes {call.Payload.Length} bytes, and the limit is {most}: split it into smaller ones"
             );
         }
 
-        return batcher.SubmitAsync(call, timeout, cancellation);
+        if (sessions is null)
+        {
+            var plain = await lanes!.Batcher.SubmitAsync(call, timeout, cancellation).ConfigureAwait(false);
+            if (plain.Status != AnswerStatus.Outdated || call.Kind == CallKind.Command)
+            {
+                return plain;
+            }
+
+            await EnrolAsync(cancellation).ConfigureAwait(false);
+        }
+
+        return await SendInSessionAsync(call, cancellation).ConfigureAwait(false);
     }
 
-    public async Task<int> ConnectedReplicasAsync() =>
-        (await gateway.StatusAsync(new(Clients[0])).ConfigureAwait(false)).Connected.Count;
-
-    public ValueTask DisposeAsync()
+    /// <summary>Registers a credential with a service that has been upgraded to format 3. Nothing happens in an older one.</summary>
+    public async Task EnrolAsync(CancellationToken cancellation)
     {
-        isDisposed = true;
-        return gateway.DisposeAsync();
+        await enrolling.WaitAsync(cancellation).ConfigureAwait(false);
+        try
+        {
+            var caller = new CallerDirectory(keys!.DirectoryOf(Clients[0]), Clients[0]);
+            while (sessions is null)
+            {
+                var key = Credential.LoadOrCreate(caller.Location, caller.Name).Keys[0];
+                var answer = await lanes!
+                    .AskAsync(caller.Name, new(CallKind.Enrol, key.Public), timeout, cancellation)
+                    .ConfigureAwait(false);
+                if (answer.Status == AnswerStatus.Ok)
+                {
+                    caller.Remember(new(ServiceJson.Read<Epoch>(answer.Payload.Span), []));
+                    sessions = new(caller, caller.ReadChain(), lanes, preferred, limits);
+                }
+                else if (answer.Status != AnswerStatus.Retry)
+                {
+                    return;
+                }
+            }
+        }
+        finally
+        {
+            enrolling.Release();
+        }
     }
+
+    public Task<int> ConnectedReplicasAsync() =>
+        UsesLanes ? lanes!.ConnectedReplicasAsync() : Task.FromResult(sessions!.Connected);
+
+    public ValueTask DisposeAsync() => new(disposed ??= StopAsync());
 
     private static TimeSpan Checked(TimeSpan timeout) =>
         timeout > LongestTimeout || timeout == Timeout.InfiniteTimeSpan ? Timeout.InfiniteTimeSpan
         : timeout >= TimeSpan.Zero ? timeout
         : throw new SettingException($"ReplicationOptions.Timeout is negative: {timeout}");
 
-    // The limits are those in effect: the plan may override the options.
-    private (ClientGateway Gateway, HostLimits Limits) OpenGateway(ServiceDirectory keys, ReplicationOptions options)
+    // A call is late only if this machine's clock was behind the service's, and is then sent again with a corrected deadline.
+    private async Task<Answer> SendInSessionAsync(Call call, CancellationToken cancellation)
     {
-        var setups = new List<NodeSetup>();
-        try
+        var isBounded = timeout != Timeout.InfiniteTimeSpan;
+        call = isBounded ? call with { Deadline = Environment.TickCount64 + (long)timeout.TotalMilliseconds } : call;
+        for (
+            var left = timeout;
+            !isBounded || left >= TimeSpan.Zero;
+            left = TimeSpan.FromMilliseconds(call.Deadline - Environment.TickCount64)
+        )
         {
-            foreach (var name in Clients)
+            var answer = await sessions!.Batcher.SubmitAsync(call, left, cancellation).ConfigureAwait(false);
+            switch (answer.Status)
             {
-                var application = protocol.Application(null, new DivergenceDetector(name, logger));
-                var setup = keys.Open(name, application, options);
+                case AnswerStatus.Expired:
+                    throw new OutcomeUnknownException(
+                        "the call's session has ended before its answer came: the outcome is unknown, and the command will not take effect later"
+                    );
+                case AnswerStatus.Denied:
+                    throw new CallRefusedException(
+                        $"the service does not accept the credential in {sessions.Directory.Location}: the operator has to add it with `mommie reconfigure --add`"
+                    );
+                case not AnswerStatus.Late:
+                    return answer;
+            }
+        }
 
-                // Clients dial replicas and never listen. They all see the same replicas come and go, so one reports it.
-                var principals = setup.Plan.Principals.Select(p => p.Name == name ? p with { Address = null } : p);
-                setups.Add(
-                    setup with
-                    {
-                        Plan = setup.Plan with { Principals = [.. principals] },
-                        Logger = setups.Count == 0 ? logger : NullLogger.Instance,
-                    }
-                );
+        throw CallBatcher.TimedOut(timeout);
+    }
+
+    // An idle client of an older service must enrol too, or the first handover would leave it behind.
+    private async Task FollowAsync()
+    {
+        var stop = disposing.Token;
+        while (sessions is null && !stop.IsCancellationRequested)
+        {
+            await Signal.PauseAsync(ProbePeriod, stop).ConfigureAwait(false);
+            var probes = keys!.Addresses.Values.Select(address => HostConnection.ProbeAsync(address, stop));
+            if (sessions is null && (await Task.WhenAll(probes).ConfigureAwait(false)).Contains(true))
+            {
+                await EnrolAsync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
+        }
+
+        for (var stored = 0; sessions is { } client; )
+        {
+            var (moved, chain) = (client.Moved.Next, client.Chain);
+            if (chain.Links.Count > stored)
+            {
+                await CloseLanesAsync().ConfigureAwait(false);
+                client.Directory.Remember(chain);
+                stored = chain.Links.Count;
             }
 
-            return (new(setups), setups[0].Limits);
-        }
-        catch
-        {
-            setups.ForEach(setup => setup.Release());
-            throw;
+            if (stop.IsCancellationRequested)
+            {
+                return;
+            }
+
+            await Signal.WaitAsync(moved, Timeout.InfiniteTimeSpan, stop).ConfigureAwait(false);
         }
     }
 
-    private async Task<PagedValue> SubmitAsync(Principal client, PagedValue op)
+    private Task CloseLanesAsync() => lanes?.DisposeAsync().AsTask() ?? Task.CompletedTask;
+
+    private async Task StopAsync()
     {
-        try
-        {
-            await Started.ConfigureAwait(false);
-            ObjectDisposedException.ThrowIf(isDisposed, this);
-            var done = await gateway.CallAsync(client, protocol.Submit(op)).ConfigureAwait(false);
-            var (answered, result) = protocol.Done(done);
-            return answered.Equals(op)
-                ? result
-                : throw new NodeStoppedException($"{client} got another batch's answer");
-        }
-        catch (Exception e) when (!isDisposed)
-        {
-            ReplicationLog.ClientStopped(logger, client.Name, e);
-            throw;
-        }
+        await disposing.CancelAsync().ConfigureAwait(false);
+        await following.ConfigureAwait(false);
+        sessions?.Dispose();
+        await CloseLanesAsync().ConfigureAwait(false);
     }
 }

@@ -12,8 +12,9 @@ public sealed record ReplicationOptions
     public string? Replica { get; init; }
 
     /// <summary>
-    /// The clients through which this process calls; no other process may use them. By default, up to four of those in
-    /// <see cref="Keys"/> except the operator's, which are dealt out among the replicas if <see cref="Replica"/> is set.
+    /// The credential with which this process calls; by default, the first in <see cref="Keys"/> other than the operator's. Before
+    /// service format 3, the protocol's clients that only this process uses; by default up to four, which are dealt out among the
+    /// replicas if <see cref="Replica"/> is set.
     /// </summary>
     public IReadOnlyList<string> Clients { get; init; } = [];
 

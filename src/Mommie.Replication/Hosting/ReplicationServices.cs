@@ -31,25 +31,26 @@ public static class ReplicationServices
         where TMachine : IStateMachine<TCommand, TResult>
     {
         ArgumentNullException.ThrowIfNull(options);
-        var keys = ServiceDirectory.Read(options.Keys);
-        foreach (var name in keys.ReplicasFor(options))
+        foreach (var directory in HostDirectory.For(options))
         {
-            services.AddMommieNode(
-                name,
-                provider =>
-                {
-                    var logger = provider.Logger();
-                    CommandExecutor<TCommand, TResult> Create() =>
-                        new(
-                            ActivatorUtilities.CreateInstance<TMachine>(provider),
-                            provider.GetService<ICodec<TCommand>>(),
-                            provider.GetService<ICodec<TResult>>(),
-                            name,
-                            logger
-                        );
-                    return ReplicaSetup.Open(keys, name, Create, options, logger);
-                }
-            );
+            // Two services in one host may have replicas of the same name.
+            var key = new object();
+            ReplicaHost Host(IServiceProvider provider) => provider.GetRequiredKeyedService<ReplicaHost>(key);
+            NodeHost Node(IServiceProvider provider) =>
+                Host(provider).Current?.Node
+                ?? throw new SettingException($"{directory.Name} is not a member of the service");
+            services
+                .AddKeyedSingleton(
+                    key,
+                    (provider, _) =>
+                        new ReplicaHost(
+                            directory,
+                            Application<TMachine, TCommand, TResult>(provider, directory.Name, options)
+                        )
+                )
+                .AddKeyedSingleton(directory.Name, (provider, _) => Node(provider))
+                .AddSingleton(Node)
+                .AddSingleton<IHostedService>(Host);
         }
 
         return services;
@@ -90,6 +91,31 @@ public static class ReplicationServices
                 Client(provider).Connection,
                 provider.GetRequiredService<IHostApplicationLifetime>()
             ));
+    }
+
+    private static HostedApplication Application<TMachine, TCommand, TResult>(
+        IServiceProvider provider,
+        string name,
+        ReplicationOptions options
+    )
+        where TMachine : IStateMachine<TCommand, TResult>
+    {
+        var logger = provider.Logger();
+        CommandExecutor<TCommand, TResult> Create() =>
+            new(
+                ActivatorUtilities.CreateInstance<TMachine>(provider),
+                provider.GetService<ICodec<TCommand>>(),
+                provider.GetService<ICodec<TResult>>(),
+                name,
+                logger
+            );
+        return new(
+            Create,
+            options,
+            logger,
+            setup => MommieServices.Complete(setup, provider),
+            () => provider.GetRequiredService<IHostApplicationLifetime>().StopApplication()
+        );
     }
 
     private static ILogger Logger(this IServiceProvider provider) =>

@@ -1,9 +1,11 @@
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Protocols;
+using Mommie.Replication.Replicas;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Hosting;
 
@@ -21,11 +23,36 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
 
     /// <summary>The service format in which the epoch began.</summary>
     public int Format =>
-        (Plan.ServiceFormat ?? CodecContext.LegacyFormat) is <= CodecContext.LatestFormat and var format
+        (Plan.ServiceFormat ?? CodecContext.LegacyFormat) is <= ServiceHeader.SessionFormat and var format
             ? format
             : throw new SettingException($"the keys in {Root} are for a newer version of Mommie.Replication");
 
-    private IReadOnlyList<string> AllClients => ServiceProtocol.Clients(Plan);
+    private bool IsSuccessor { get; } = File.Exists(Path.Combine(Root, HostDirectory.ProposalFile));
+
+    public int CodecFormat => Math.Min(Format, CodecContext.LatestFormat);
+
+    public IReadOnlyList<string> AllClients => ServiceProtocol.Clients(Plan);
+
+    /// <summary>Where the replicas listen, by name.</summary>
+    public Dictionary<string, string> Addresses =>
+        Plan
+            .Principals.Where(p => p.Address is not null && Replicas.Contains(p.Name))
+            .ToDictionary(p => p.Name, p => p.Address!);
+
+    public static bool Exists(string root) => TryRead(root) is not null;
+
+    /// <summary>Null if <see cref="Read"/> would throw.</summary>
+    public static ServiceDirectory? TryRead(string root)
+    {
+        try
+        {
+            return Read(root);
+        }
+        catch (SettingException)
+        {
+            return null;
+        }
+    }
 
     /// <exception cref="SettingException">The directory holds no keys of a service.</exception>
     public static ServiceDirectory Read(string root)
@@ -87,6 +114,39 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
             },
             application
         );
+
+    /// <summary>Opens a lane of the replica whose directory this is.</summary>
+    public NodeSetup OpenLane(string name, object application, ReplicationOptions options)
+    {
+        if (
+            !NodeDirectory.OpenGuest(
+                Root,
+                name,
+                Path.Combine(Root, HostDirectory.Lanes, name),
+                out var directory,
+                out var error
+            )
+        )
+        {
+            throw new SettingException(error);
+        }
+
+        var host = new NodeHostOptions
+        {
+            Directory = Root,
+            Self = name,
+            LogMode = options.LogMode,
+            Limits = options.Limits,
+        };
+        var setup = NodeSetup.Open(Protocol.Program, directory, host, application);
+        return setup with { Limits = setup.Limits with { CallBytes = MaxOpBytes(setup.Limits) } };
+    }
+
+    /// <summary>The largest op. From format 3 on, one may hold a whole envelope; after a handover, the largest page of a state.</summary>
+    public int MaxOpBytes(HostLimits limits) =>
+        Format < ServiceHeader.SessionFormat
+            ? limits.CallBytes
+            : Math.Max(limits.CallBytes, IsSuccessor ? Page.MaxLength : 0) + (64 << 10);
 
     // Other principals' directories may belong to other users. They are an error only if none can be read.
     private static string? FirstDirectory(string root) =>

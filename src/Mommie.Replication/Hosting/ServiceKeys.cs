@@ -1,7 +1,7 @@
 using System.Net;
-using Mommie.Replication.Codecs;
+using Mommie.Replication.Hosting;
 using Mommie.Replication.Protocols;
-using Mommie.Runtime.Modules.Keys;
+using Mommie.Replication.Replicas;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
 
@@ -25,7 +25,7 @@ public static class ServiceKeys
 {
     private const string DefaultAddress = "127.0.0.1:7101";
 
-    /// <summary>Makes a directory for each replica, and for the clients c1 to c5. The last client is the operator's.</summary>
+    /// <summary>Makes a directory for each replica, and for the credentials c1 to c5. The last is the operator's.</summary>
     /// <param name="directory">Where they go; it must be missing or empty.</param>
     /// <param name="protocol">The protocol.</param>
     /// <param name="addresses">
@@ -41,11 +41,11 @@ public static class ServiceKeys
             .ToDictionary();
         var principals = plan.Principals.Select(p => p with { Address = assigned.GetValueOrDefault(p.Name) });
         if (
-            KeyDirectories.Create(
+            Dealer.Create(
                 plan with
                 {
                     Principals = [.. principals],
-                    ServiceFormat = CodecContext.LatestFormat,
+                    ServiceFormat = ServiceHeader.SessionFormat,
                 },
                 directory
             ) is
@@ -55,6 +55,13 @@ public static class ServiceKeys
             throw new SettingException(problem);
         }
     }
+
+    /// <summary>Lists the replicas that have a directory here, including those that wait to be added or have been removed.</summary>
+    /// <param name="directory">The key directory.</param>
+    /// <returns>Their names.</returns>
+    /// <exception cref="SettingException">There is none.</exception>
+    public static IReadOnlyList<string> ReplicasIn(string directory) =>
+        [.. HostDirectory.For(new() { Keys = directory }).Select(host => host.Name)];
 
     private static List<string> Expand(IReadOnlyList<string> addresses, int count)
     {

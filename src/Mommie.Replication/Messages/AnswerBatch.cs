@@ -6,7 +6,7 @@ using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Messages;
 
-/// <summary>How a call ended. The payload of all but <see cref="Ok"/> is a message.</summary>
+/// <summary>How a call ended. The payload of an error is a message.</summary>
 internal enum AnswerStatus : byte
 {
     Ok,
@@ -14,8 +14,23 @@ internal enum AnswerStatus : byte
     Failed,
     Closed,
 
-    /// <summary>The command was not executed, and has to be sent again in format 2.</summary>
+    /// <summary>The call was not executed, and has to be sent again in the service's format.</summary>
     Outdated,
+
+    /// <summary>A handover is in progress; the envelope has to be sent again.</summary>
+    Retry,
+
+    /// <summary>The epoch has ended; the envelope has to be sent to its successor.</summary>
+    Moved,
+
+    /// <summary>The envelope's session or answer is gone. It may have been executed earlier, and never will be later.</summary>
+    Expired,
+
+    /// <summary>The credential is unknown.</summary>
+    Denied,
+
+    /// <summary>The call was not executed, because its deadline had passed.</summary>
+    Late,
 }
 
 /// <summary>The answer to one call. Replicas must agree on it byte for byte, so its messages are part of the format.</summary>
@@ -25,12 +40,38 @@ internal readonly record struct Answer(AnswerStatus Status, ReadOnlyMemory<byte>
 
     public int Size => 1 + sizeof(int) + Payload.Length;
 
+    public static Answer Skipped { get; } =
+        Reject("the operator has skipped this call's batch, so it was not executed");
+
+    public static List<Answer> ReadAll(ref ByteCursor cursor)
+    {
+        var answers = new List<Answer>();
+        while (!cursor.IsAtEnd)
+        {
+            answers.Add(new((AnswerStatus)cursor.ReadByte(), cursor.ReadBlock()));
+        }
+
+        return answers;
+    }
+
+    public static void WriteAll(ArrayBufferWriter<byte> buffer, IReadOnlyList<Answer> answers)
+    {
+        foreach (var answer in answers)
+        {
+            buffer.WriteByte((byte)answer.Status);
+            buffer.WriteBlock(answer.Payload.Span);
+        }
+    }
+
     public static Answer Ok(ReadOnlyMemory<byte> payload = default) => new(AnswerStatus.Ok, payload);
 
     public static Answer Reject(string reason) => Error(AnswerStatus.Rejected, reason);
 
     public static Answer Error(AnswerStatus status, string message) =>
         new(status, Encoding.UTF8.GetBytes(message[..Math.Min(message.Length, MaxMessageLength)]));
+
+    /// <summary>What a replica's host sends to vouch for this answer.</summary>
+    public byte[] Digest() => [(byte)Status, .. SHA256.HashData(Payload.Span)];
 
     public ReadOnlyMemory<byte> PayloadOrThrow() =>
         Status switch
@@ -93,26 +134,14 @@ internal sealed record AnswerBatch(Outcome Outcome, IReadOnlyList<Answer> Answer
     public static AnswerBatch Decode(PagedValue result)
     {
         var cursor = new ByteCursor(Pages.Concatenate(result.Pages));
-        var outcome = Outcome.Read(ref cursor);
-        var answers = new List<Answer>();
-        while (!cursor.IsAtEnd)
-        {
-            answers.Add(new((AnswerStatus)cursor.ReadByte(), cursor.ReadBlock()));
-        }
-
-        return new(outcome, answers);
+        return new(Outcome.Read(ref cursor), Answer.ReadAll(ref cursor));
     }
 
     public PagedValue Encode()
     {
         var buffer = new ArrayBufferWriter<byte>(Outcome.Size + Answers.Sum(answer => answer.Size));
         Outcome.WriteTo(buffer);
-        foreach (var answer in Answers)
-        {
-            buffer.WriteByte((byte)answer.Status);
-            buffer.WriteBlock(answer.Payload.Span);
-        }
-
+        Answer.WriteAll(buffer, Answers);
         return new([new(buffer.WrittenMemory)]);
     }
 }

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using System.Text;
 
 namespace Mommie.Replication.Messages;
 
@@ -17,6 +18,10 @@ internal struct ByteCursor(ReadOnlyMemory<byte> bytes)
     public long ReadInt64() => BinaryPrimitives.ReadInt64LittleEndian(Read(sizeof(long)).Span);
 
     public ReadOnlyMemory<byte> ReadBlock() => Read(ReadInt32());
+
+    public string ReadText() => Encoding.UTF8.GetString(ReadBlock().Span);
+
+    public Guid ReadGuid() => new(Read(16).Span);
 
     private ReadOnlyMemory<byte> Read(int count)
     {

@@ -3,7 +3,7 @@ using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Messages;
 
-/// <summary>What a call asks for. All but the commands and <see cref="AskFormat"/> are reserved for the operator.</summary>
+/// <summary>What a call asks for. Backups, upgrades and proposals are reserved for the operator.</summary>
 internal enum CallKind : byte
 {
     /// <summary>A command whose payload and result have format 1.</summary>
@@ -32,11 +32,41 @@ internal enum CallKind : byte
 
     /// <summary>Has no effect. Unknown in format 1, and so rejected there.</summary>
     AskFormat,
+
+    /// <summary>Raises the format to 3. Payload and answer: the first <see cref="Epochs.Epoch"/>.</summary>
+    Adopt,
+
+    /// <summary>Payload: the key of the credential of an upgraded service's client. Answer: the first epoch.</summary>
+    Enrol,
+
+    /// <summary>Payload: an <see cref="Sessions.Envelope"/>. Answer: a <see cref="Sessions.Receipt"/>.</summary>
+    Session,
+
+    /// <summary>Payload: the clock of the lane's host.</summary>
+    Tick,
+
+    /// <summary>Payload: an <see cref="Epochs.Certificate"/>.</summary>
+    Certificate,
+
+    /// <summary>The op's further pages are chunks of a state. Payload: how many of them are branches.</summary>
+    Import,
+
+    /// <summary>Payload: an <see cref="Epochs.Proposal"/>.</summary>
+    Propose,
+
+    /// <summary>Drops the proposal. Answer: as for <see cref="Describe"/>.</summary>
+    Abandon,
+
+    /// <summary>Answer: a <see cref="Handovers.HandoverProgress"/>.</summary>
+    Describe,
 }
 
 /// <summary>One call of a batch.</summary>
 internal readonly record struct Call(CallKind Kind, ReadOnlyMemory<byte> Payload)
 {
+    /// <summary>In a session: after this time, in milliseconds, it is no longer executed.</summary>
+    public long Deadline { get; init; } = long.MaxValue;
+
     public int Size => 1 + sizeof(int) + Payload.Length;
 
     public static Call Of(CallKind kind, params ReadOnlySpan<long> arguments)
@@ -65,11 +95,11 @@ internal sealed record CallBatch(long Nonce, Outcome Seen, IReadOnlyList<Call> C
     public static long NewNonce() => ~Random.Shared.NextInt64();
 
     /// <summary>Decodes a batch; null if it is malformed, which only a Byzantine client's is.</summary>
-    public static CallBatch? Decode(PagedValue op)
+    public static CallBatch? Decode(IReadOnlyList<Page> pages)
     {
         try
         {
-            var cursor = new ByteCursor(Pages.Concatenate(op.Pages));
+            var cursor = new ByteCursor(Pages.Concatenate(pages));
             var (nonce, seen) = (cursor.ReadInt64(), Outcome.Read(ref cursor));
             var calls = new List<Call>();
             while (!cursor.IsAtEnd)

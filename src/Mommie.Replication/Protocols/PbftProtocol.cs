@@ -11,6 +11,10 @@ internal sealed class PbftProtocol : ServiceProtocol
 {
     public override NodeProgram Program { get; } = new PbftServiceProgram();
 
+    public override ReplicationProtocol Family => ReplicationProtocol.Pbft;
+
+    public override string DeploymentFile => "pbft.deploy";
+
     public override bool HasByzantineClients => true;
 
     public override object Application(IReplicatedState? state, DivergenceDetector? replies) =>
@@ -21,7 +25,9 @@ internal sealed class PbftProtocol : ServiceProtocol
     public override (PagedValue Op, PagedValue Result) Done(NodeCall output) =>
         (((PagedOp)output.Arguments[0]).Value, ((PagedResult)output.Arguments[1]).Value);
 
-    public override int Witnesses(int replicas) => ((replicas - 1) / 3) + 1;
+    public override int MaxByzantine(int replicas) => (replicas - 1) / 3;
+
+    public override int Witnesses(int replicas) => MaxByzantine(replicas) + 1;
 
     public override string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas, Principal? followed) =>
         core.Value("active") is true ? replicas[(int)((long)core.Value("view")! % replicas.Count)] : null;

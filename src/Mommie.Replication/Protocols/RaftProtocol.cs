@@ -13,6 +13,10 @@ internal sealed class RaftProtocol : ServiceProtocol
 
     public override NodeProgram Program { get; } = new RaftServiceProgram();
 
+    public override ReplicationProtocol Family => ReplicationProtocol.Raft;
+
+    public override string DeploymentFile => "raft.deploy";
+
     public override bool HasByzantineClients => false;
 
     public override object Application(IReplicatedState? state, DivergenceDetector? replies) =>
@@ -22,6 +26,8 @@ internal sealed class RaftProtocol : ServiceProtocol
 
     public override (PagedValue Op, PagedValue Result) Done(NodeCall output) =>
         (((PagedOp)output.Arguments[0]).Value, ((PagedResult)output.Arguments[1]).Value);
+
+    public override int MaxByzantine(int replicas) => 0;
 
     public override int Witnesses(int replicas) => (replicas / 2) + 1;
 

@@ -13,38 +13,38 @@ internal abstract class ServiceProtocol
     /// <summary>The TYPE of a batch of calls.</summary>
     public const string OpType = "Op";
 
-    private static readonly ServiceProtocol Raft = new RaftProtocol();
-    private static readonly ServiceProtocol Pbft = new PbftProtocol();
+    /// <summary>Every version of each program, oldest first. Stored services name one by its hash, so none is ever removed.</summary>
+    public static IReadOnlyList<ServiceProtocol> All { get; } = [new RaftProtocol(), new PbftProtocol()];
 
     public abstract NodeProgram Program { get; }
+
+    public abstract ReplicationProtocol Family { get; }
+
+    /// <summary>The file of its default deployment, in specs/Services.</summary>
+    public abstract string DeploymentFile { get; }
 
     /// <summary>Whether replicas have to enforce the limits that honest clients keep to.</summary>
     public abstract bool HasByzantineClients { get; }
 
     /// <summary>Whether a plan is for one of the service programs.</summary>
-    public static bool Runs(Plan plan) =>
-        plan.ProgramHash == Raft.Program.Hash || plan.ProgramHash == Pbft.Program.Hash;
+    public static bool Runs(Plan plan) => All.Any(protocol => protocol.Program.Hash == plan.ProgramHash);
 
+    /// <summary>The version that new services use.</summary>
     public static ServiceProtocol Of(ReplicationProtocol protocol) =>
-        protocol switch
-        {
-            ReplicationProtocol.Raft => Raft,
-            ReplicationProtocol.Pbft => Pbft,
-            _ => throw new ArgumentOutOfRangeException(nameof(protocol)),
-        };
+        All.LastOrDefault(version => version.Family == protocol)
+        ?? throw new ArgumentOutOfRangeException(nameof(protocol));
 
     /// <exception cref="SettingException">The plan is not for a service program of this version.</exception>
-    public static ServiceProtocol Of(Plan plan) =>
-        Array.Find([Raft, Pbft], protocol => protocol.Program.Name == plan.Program) switch
-        {
-            null => throw new SettingException(
-                $"Mommie.Replication runs {Raft.Program.Name} and {Pbft.Program.Name}, not {plan.Program}"
-            ),
-            { } protocol when protocol.Program.Hash != plan.ProgramHash => throw new SettingException(
-                $"this version of Mommie.Replication was generated from another text of {plan.Program}"
-            ),
-            { } protocol => protocol,
-        };
+    public static ServiceProtocol Of(Plan plan) => Select(All, plan);
+
+    /// <inheritdoc cref="Of(Plan)"/>
+    public static ServiceProtocol Select(IReadOnlyList<ServiceProtocol> versions, Plan plan) =>
+        versions.FirstOrDefault(protocol => protocol.Program.Hash == plan.ProgramHash)
+        ?? throw new SettingException(
+            versions.Any(protocol => protocol.Program.Name == plan.Program)
+                ? $"this version of Mommie.Replication was generated from another text of {plan.Program}"
+                : $"Mommie.Replication runs {string.Join(" and ", versions.Select(p => p.Program.Name).Distinct())}, not {plan.Program}"
+        );
 
     public static IReadOnlyList<string> Replicas(Plan plan) => Members(plan, "R");
 
@@ -67,6 +67,9 @@ internal abstract class ServiceProtocol
     public abstract NodeCall Submit(PagedValue op);
 
     public abstract (PagedValue Op, PagedValue Result) Done(NodeCall output);
+
+    /// <summary>How many of so many replicas may be Byzantine.</summary>
+    public abstract int MaxByzantine(int replicas);
 
     /// <summary>How many replicas that agree on a digest prove another one wrong.</summary>
     public abstract int Witnesses(int replicas);

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Mommie.Replication.Backups;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Handovers;
 using Mommie.Replication.Hosting;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Nodes;
@@ -15,12 +16,20 @@ internal static class ReplicaSetup
         ServiceDirectory keys,
         string name,
         Func<ICommandExecutor> create,
+        EpochRecord? initial,
+        ReplicaView view,
         ReplicationOptions options,
         ILogger logger
     )
     {
-        var state = new ReplicatedState(new(create, keys.Format, name, logger), name, keys.Operator, logger);
-        var supervisor = new ReplicaSupervisor(keys, name, state, logger);
+        var state = new ReplicatedState(new(create, keys.CodecFormat, name, logger), name, keys.Operator, logger);
+        state.Begin(initial);
+        if (EpochView.Of(state) is { } first)
+        {
+            view.Show(first);
+        }
+
+        var supervisor = new ReplicaSupervisor(keys, name, state, view, logger);
         var setup = keys.Open(name, keys.Protocol.Application(supervisor, null), options);
         try
         {
@@ -42,7 +51,7 @@ internal static class ReplicaSetup
     /// <summary>What the operator does about a diverged replica.</summary>
     public static string FixFor(ReplicaFiles files) =>
         $"If only its answers were wrong, install the others' build and delete {files.DivergedPath}. "
-        + "Otherwise, restore the service from `mommie backup --final`";
+        + "Otherwise, delete its directory and run `mommie reconfigure --replace`";
 
     private static void Prepare(ReplicatedState state, ReplicaFiles files, NodeSetup setup)
     {
@@ -51,7 +60,7 @@ internal static class ReplicaSetup
             throw new SettingException($"{reason}, so it does not start. {FixFor(files)}");
         }
 
-        files.Install(state.Machine.LatestVersion, CodecContext.LatestFormat);
+        files.Install(state.Machine.LatestVersion, ServiceHeader.SessionFormat);
         state.Skipped = files.Skipped;
         if (setup.Plan.Backup is { } hash)
         {

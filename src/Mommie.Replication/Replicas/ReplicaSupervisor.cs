@@ -15,11 +15,15 @@ namespace Mommie.Replication.Replicas;
 
 /// <summary>
 /// Stands between a replica's node and its state. From format 2 on, it compares what the state does with the replica's own
-/// write-ahead log and with its peers, and stops the replica if it differs.
+/// write-ahead log and with its peers, and stops the replica if it differs. It shows the host only what is durable.
 /// </summary>
-internal sealed class ReplicaSupervisor(ServiceDirectory keys, string name, ReplicatedState state, ILogger logger)
-    : IReplicatedState,
-        INodeExtension
+internal sealed class ReplicaSupervisor(
+    ServiceDirectory keys,
+    string name,
+    ReplicatedState state,
+    ReplicaView view,
+    ILogger logger
+) : IReplicatedState, INodeExtension
 {
     private const int MaxReportedOutcomes = 1024;
 
@@ -34,6 +38,7 @@ internal sealed class ReplicaSupervisor(ServiceDirectory keys, string name, Repl
     private readonly LogLimiter limiter = new();
     private ExtensionHost? host;
     private ExecutionWatch? watch;
+    private EpochView? shown;
     private Dissent? outvoted;
     private Principal? followed;
     private long? reported;
@@ -51,6 +56,7 @@ internal sealed class ReplicaSupervisor(ServiceDirectory keys, string name, Repl
     {
         var timing = new ExecutionWatch(files, name, logger);
         (this.host, watch) = (host, timing);
+        state.Observer = Vouch;
         host.Meter.CreateObservableCounter(
             "mommie.apply.time",
             () => timing.Total.TotalSeconds,
@@ -65,9 +71,21 @@ internal sealed class ReplicaSupervisor(ServiceDirectory keys, string name, Repl
         );
         host.Meter.CreateObservableGauge(
             "mommie.service.format",
-            () => (long)state.Machine.Format,
+            () => (long)state.Format,
             null,
             "Format of the service"
+        );
+        host.Meter.CreateObservableGauge(
+            "mommie.service.epoch",
+            () => (long)(view.Current?.Record.Own.Number ?? 0),
+            null,
+            "Number of the replica's epoch"
+        );
+        host.Meter.CreateObservableGauge(
+            "mommie.service.sessions",
+            () => (long)state.Sessions.Count,
+            null,
+            "Sessions in the replicated table"
         );
     }
 
@@ -81,16 +99,21 @@ internal sealed class ReplicaSupervisor(ServiceDirectory keys, string name, Repl
             Note(name, outcome);
         }
 
+        Show();
         return result;
     }
 
     public PagedValue Snapshot() => state.Snapshot();
 
-    public void Restore(PagedValue snapshot) => state.Restore(snapshot);
+    public void Restore(PagedValue snapshot)
+    {
+        state.Restore(snapshot);
+        Show();
+    }
 
     public long? SizeLimitOf(string type) =>
         IsChecked && keys.Protocol.HasByzantineClients && type == ServiceProtocol.OpType
-            ? Host.Setup.Limits.CallBytes
+            ? keys.MaxOpBytes(Host.Setup.Limits)
             : null;
 
     public void Published(WireStatement statement) => followed = keys.Protocol.FollowedBy(statement) ?? followed;
@@ -149,6 +172,24 @@ internal sealed class ReplicaSupervisor(ServiceDirectory keys, string name, Repl
     }
 
     public void Dispose() => watch?.Dispose();
+
+    private void Vouch(byte[] envelope, Answer answer)
+    {
+        if (state.Epoch?.Record.Own.Witnesses > 1)
+        {
+            var digest = answer.Digest();
+            Host.AfterFlush(() => view.Answers.Add(envelope, digest));
+        }
+    }
+
+    private void Show()
+    {
+        if (EpochView.Of(state) is { } current && !current.IsSameAs(shown))
+        {
+            shown = current;
+            Host.AfterFlush(() => view.Show(current));
+        }
+    }
 
     private PagedValue Watched(string client, PagedValue op)
     {

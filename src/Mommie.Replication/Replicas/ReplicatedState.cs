@@ -2,21 +2,26 @@ using System.Buffers.Binary;
 using Microsoft.Extensions.Logging;
 using Mommie.Replication.Backups;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Handovers;
 using Mommie.Replication.Messages;
+using Mommie.Replication.Sessions;
+using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Replicas;
 
 /// <summary>
-/// The application that the protocol replicates: the user's state machine, its format and version, and the backup in progress.
-/// It executes batches of calls.
+/// The application that the protocol replicates: the user's state machine, its format and version, the backup in progress
+/// and, from format 3 on, its sessions and epoch. It executes batches of calls.
 /// </summary>
 /// <param name="machine">The user's state machine.</param>
 /// <param name="node">The name of this replica.</param>
 /// <param name="operatorName">The only client that may upgrade or back up.</param>
 /// <param name="logger">The log.</param>
 internal sealed class ReplicatedState(MachineRunner machine, string node, string operatorName, ILogger logger)
-    : IReplicatedState
+    : IReplicatedState,
+        ISessionApplication
 {
     // Execution of a batch ends once its answers take this much.
     private const int AnswerBudget = 256 << 10;
@@ -25,6 +30,9 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     private readonly DivergenceDetector reports = new(node, logger);
     private bool isClosed;
     private PinnedSnapshot? pinned;
+
+    // The state that a staging epoch has already restored into the machine.
+    private PagedValue? rehearsed;
 
     /// <summary>The initial state of a restored epoch. It is read on first use, unless a snapshot has replaced it by then.</summary>
     public Func<Backup>? Origin { private get; set; }
@@ -37,10 +45,27 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     /// <summary>How many batches have been executed.</summary>
     public long Position { get; private set; }
 
+    /// <summary>Null before format 3.</summary>
+    public EpochState? Epoch { get; private set; }
+
+    public SessionTable Sessions { get; private set; } = new();
+
+    /// <summary>Is given the digest and the final answer of each envelope.</summary>
+    public Action<byte[], Answer>? Observer { private get; set; }
+
+    public int Format => Epoch is null ? machine.Format : ServiceHeader.SessionFormat;
+
+    /// <summary>Enters format 3, with no sessions.</summary>
+    public void Begin(EpochRecord? record)
+    {
+        (Epoch, Sessions) = (record is null ? null : new(record), new());
+        Sessions.Admit(record?.Phase == Phase.Serving ? record.Own.Configuration.Callers : []);
+    }
+
     public PagedValue Execute(string client, PagedValue op)
     {
         LoadOrigin();
-        var answers = Run(client == operatorName, CallBatch.Decode(op), Skipped.Contains(Position + 1));
+        var answers = Run(new(client, client == operatorName, Skipped.Contains(Position + 1), op));
 
         // Often at first, so that a non-deterministic state machine shows in development; rarely later, when it costs more.
         var isSampled = long.IsPow2(Position) || Position % StateDigestPeriod == 0;
@@ -52,17 +77,47 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     public PagedValue Snapshot()
     {
         LoadOrigin();
-        var header = new ServiceHeader(machine.Format, Position, machine.Version, isClosed, pinned?.Position ?? 0);
-        return header.Combine(machine.Snapshot(), pinned?.Pages ?? []);
+        return Capture(Epoch?.Snapshot() ?? []);
     }
 
     public void Restore(PagedValue snapshot)
     {
-        var (header, pages, pinnedPages) = ServiceHeader.Split(snapshot);
-        (Origin, Position, isClosed) = (null, header.Position, header.IsClosed);
-        pinned = header.PinnedAt > 0 ? new(header.PinnedAt, pinnedPages) : null;
-        machine.Restore(pages, header.Format, header.Version);
+        var parts = ServiceSnapshot.Split(snapshot);
+        (Origin, rehearsed, Epoch) = (null, null, parts.Sessions is null ? null : EpochState.Restore(parts.Epoch));
+        RestoreLibrary(parts);
+        if (Epoch?.Staged is null)
+        {
+            RestoreMachine(parts);
+        }
     }
+
+    PagedValue IPortableState.Export() => Capture([]);
+
+    void IPortableState.Rehearse(PagedValue state)
+    {
+        RestoreMachine(ServiceSnapshot.Split(state));
+        rehearsed = state;
+    }
+
+    void IPortableState.Open(PagedValue state, Configuration configuration)
+    {
+        var (parts, staged) = (ServiceSnapshot.Split(state), Position);
+        if (rehearsed?.Pages.SequenceEqual(state.Pages) != true)
+        {
+            RestoreMachine(parts);
+        }
+
+        RestoreLibrary(parts);
+        (Position, rehearsed) = (Position + staged, null);
+        Sessions.Admit(configuration.Callers);
+        Sessions.Clock.HandOver(configuration);
+    }
+
+    IReadOnlyList<Answer> ISessionApplication.Run(
+        bool isOperator,
+        IReadOnlyList<Call> calls,
+        Func<Call, Answer?> intercept
+    ) => RunChecked(isOperator, calls, call => intercept(call) ?? Execute(isOperator, knowsFormat2: true, call));
 
     public void LoadOrigin()
     {
@@ -92,6 +147,37 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
             ? [.. call.Payload.ToArray().Chunk(sizeof(long)).Select(b => BinaryPrimitives.ReadInt64LittleEndian(b))]
             : [];
 
+    // While it is staging, the machine holds at most a rehearsal, in which replicas differ.
+    private PagedValue Capture(IReadOnlyList<Page> epoch)
+    {
+        var isStaging = Epoch?.Staged is not null;
+        var header = new ServiceHeader(
+            Format,
+            Position,
+            isStaging ? 1 : machine.Version,
+            isClosed,
+            pinned?.Position ?? 0
+        );
+        var sessions = Epoch is null ? null : Sessions.Snapshot();
+        return new ServiceSnapshot(
+            header,
+            isStaging ? [] : machine.Snapshot(),
+            pinned?.Pages ?? [],
+            sessions,
+            epoch
+        ).Combine();
+    }
+
+    private void RestoreLibrary(ServiceSnapshot parts)
+    {
+        (Position, isClosed) = (parts.Header.Position, parts.Header.IsClosed);
+        pinned = parts.Header.PinnedAt > 0 ? new(parts.Header.PinnedAt, parts.Backup) : null;
+        Sessions = parts.Sessions is null ? new() : SessionTable.Restore(parts.Sessions);
+    }
+
+    private void RestoreMachine(ServiceSnapshot parts) =>
+        machine.Restore(parts.Machine, parts.Header.CodecFormat, parts.Header.Version);
+
     private void Load(BackupHeader header, IReadOnlyList<Page> pages)
     {
         if (!header.IsRescue)
@@ -100,7 +186,8 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
             return;
         }
 
-        var rescue = Rescue.Of(pages);
+        var (rescue, own) = (Rescue.Of(pages), Epoch?.Record);
+        Begin(rescue.Epoch);
         if (rescue.Snapshot is { } snapshot)
         {
             Restore(snapshot);
@@ -110,59 +197,91 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
             Load(first, firstPages);
         }
 
-        rescue.Batches.ForEach(batch => Run(batch.IsOperators, CallBatch.Decode(batch.Op), isSkipped: false));
+        rescue.Batches.ForEach(batch => Run(batch));
+        if (Epoch?.Staged is not null)
+        {
+            throw new SettingException(
+                "the backup is of a replica that had not yet received the service's state: use another replica's directory"
+            );
+        }
+
+        Begin(own);
         (Position, isClosed, pinned) = (0, false, null);
     }
 
-    private List<Answer> Run(bool isOperator, CallBatch? batch, bool isSkipped)
+    private List<Answer> Run(LoggedBatch logged)
     {
         Position++;
-        if (batch is null || isSkipped)
+        var (client, isOperator, isSkipped, op) = logged;
+        if (CallBatch.Decode(Epoch is null ? op.Pages : [.. op.Pages.Take(1)]) is not { } batch)
         {
-            var skipped = Answer.Reject("the operator has skipped this call's batch, so it was not executed");
-            return [.. Enumerable.Repeat(skipped, Math.Min(batch?.Calls.Count ?? 0, AnswerBudget / skipped.Size))];
+            return [];
+        }
+
+        // A client of the first release has no session. It sends unanswered calls again.
+        if (Epoch is { } epoch && (batch.KnowsFormat2 || !epoch.Record.Own.Configuration.HasClientLanes))
+        {
+            var executor = new SessionExecutor(this, epoch, client, isSkipped, Observer);
+            return RunCalls(batch.Calls, call => executor.Execute(call, op.Pages.Skip(1)));
         }
 
         // Clients' reports are not authenticated. Format 2 has the replicas' own.
-        reports.Observe(machine.IsLegacy ? batch.Seen : default);
-        using var scope = machine.Enter();
-        var answers = RunCalls(isOperator, batch, checksEach: isOperator);
-        return machine.Commit() is null ? answers : RunCalls(isOperator, batch, checksEach: true);
+        reports.Observe(machine.IsLegacy && !isSkipped ? batch.Seen : default);
+        return (Epoch?.Record.Phase, isSkipped) switch
+        {
+            (Phase.Frozen, _) => [],
+            (Phase.Sealed, _) => RunCalls(
+                batch.Calls,
+                _ =>
+                    Answer.Error(
+                        AnswerStatus.Closed,
+                        "the service has been reconfigured, and this client is too old to follow it"
+                    )
+            ),
+            (_, true) => RunCalls(batch.Calls, _ => Answer.Skipped),
+            _ => RunChecked(isOperator, batch.Calls, call => Execute(isOperator, batch.KnowsFormat2, call)),
+        };
     }
 
-    private List<Answer> RunCalls(bool isOperator, CallBatch batch, bool checksEach)
+    private List<Answer> RunChecked(bool isOperator, IReadOnlyList<Call> calls, Func<Call, Answer> execute)
     {
-        var (answers, format) = (new List<Answer>(), machine.Format);
-        for (var bytes = 0; answers.Count < batch.Calls.Count && bytes < AnswerBudget && format == machine.Format; )
-        {
-            var answer = Execute(isOperator, batch, batch.Calls[answers.Count]);
-            if (checksEach && machine.Commit() is { } reason)
-            {
-                answer = Answer.Error(AnswerStatus.Failed, $"the command was undone: {reason}");
-            }
+        using var scope = machine.Enter();
+        var answers = RunCalls(calls, isOperator ? Checked : execute);
+        return machine.Commit() is null ? answers : RunCalls(calls, Checked);
 
-            answers.Add(answer);
-            bytes += answer.Size;
+        Answer Checked(Call call) =>
+            execute(call) is var answer && machine.Commit() is { } reason
+                ? Answer.Error(AnswerStatus.Failed, $"the command was undone: {reason}")
+                : answer;
+    }
+
+    private List<Answer> RunCalls(IReadOnlyList<Call> calls, Func<Call, Answer> execute)
+    {
+        var (answers, format) = (new List<Answer>(), Format);
+        for (var bytes = 0; answers.Count < calls.Count && bytes < AnswerBudget && format == Format; )
+        {
+            answers.Add(execute(calls[answers.Count]));
+            bytes += answers[^1].Size;
         }
 
         return answers;
     }
 
     // In format 1, a kind that the first release lacks gets that release's answer.
-    private Answer Execute(bool isOperator, CallBatch batch, Call call) =>
+    private Answer Execute(bool isOperator, bool knowsFormat2, Call call) =>
         (call.Kind, machine.IsLegacy) switch
         {
             (CallKind.Command or CallKind.Upgrade, _) or (CallKind.ExactCommand, false) when isClosed => Answer.Error(
                 AnswerStatus.Closed,
                 "a final backup has closed this service; use the one restored from it"
             ),
-            (CallKind.Command, false) when batch.KnowsFormat2 => new(AnswerStatus.Outdated, default),
+            (CallKind.Command, false) when knowsFormat2 => new(AnswerStatus.Outdated, default),
             (CallKind.Command, _) or (CallKind.ExactCommand, false) => machine.Apply(call),
             (CallKind.AskFormat, false) => Answer.Ok(),
             _ when !isOperator => Answer.Reject(
-                $"only the operator's client, {operatorName}, may upgrade or back up the service"
+                $"only the operator's client, {Epoch?.Record.Own.Configuration.Operator.Name ?? operatorName}, may upgrade or back up the service"
             ),
-            (CallKind.BeginBackup, false) when !batch.KnowsFormat2 => Answer.Reject(
+            (CallKind.BeginBackup, false) when !knowsFormat2 => Answer.Reject(
                 "the service has format 2, which this version of mommie cannot back up"
             ),
             _ => Operate(call),
@@ -174,6 +293,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
             (CallKind.Ping, _) => Answer.Ok(),
             (CallKind.Upgrade, [var target]) => Upgrade(target),
             (CallKind.RaiseFormat, [CodecContext.LatestFormat]) => Attempt("the format stays 1", RaiseFormat),
+            (CallKind.Adopt, _) when Epoch is null => Attempt($"the format stays {Format}", () => Adopt(call)),
             (CallKind.BeginBackup, [var isFinal]) => Attempt("there is no snapshot", () => BeginBackup(isFinal != 0)),
             (CallKind.ReadBackup or CallKind.EndBackup, [var at, ..]) when at != pinned?.Position => Answer.Reject(
                 "another backup has replaced this one"
@@ -223,6 +343,19 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         }
 
         return Answer.Ok();
+    }
+
+    private Answer Adopt(Call call)
+    {
+        var first = ServiceJson.Read<Epoch>(call.Payload.Span);
+        if (machine.IsLegacy)
+        {
+            machine.RaiseFormat();
+        }
+
+        Begin(EpochRecord.Initial(first, null));
+        ReplicationLog.FormatRaised(logger, node, Format, Position);
+        return Answer.Ok(ServiceJson.Write(first));
     }
 
     private Answer BeginBackup(bool isFinal)

@@ -5,40 +5,73 @@ using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Replicas;
 
+/// <summary>The parts of a service's snapshot.</summary>
+/// <param name="Header">Its header.</param>
+/// <param name="Machine">The state machine's pages.</param>
+/// <param name="Backup">Those of the backup in progress.</param>
+/// <param name="Sessions">The session table; null before format 3.</param>
+/// <param name="Epoch">The state of the epoch; empty before format 3, and in a state that is handed over.</param>
+internal sealed record ServiceSnapshot(
+    ServiceHeader Header,
+    IReadOnlyList<Page> Machine,
+    IReadOnlyList<Page> Backup,
+    IReadOnlyList<Page>? Sessions,
+    IReadOnlyList<Page> Epoch
+)
+{
+    public static ServiceSnapshot Split(PagedValue snapshot) =>
+        Pages.Split(snapshot.Pages) switch
+        {
+            [
+                [{ Bytes.Span: [CodecContext.LegacyFormat or CodecContext.LatestFormat, ..] } first],
+                var machine,
+                var backup,
+            ] => new(ServiceHeader.Read(first), machine, backup, null, []),
+            [
+                [{ Bytes.Span: [ServiceHeader.SessionFormat, ..] } first],
+                var machine,
+                var backup,
+                var sessions,
+                var epoch,
+            ] => new(ServiceHeader.Read(first), machine, backup, sessions, epoch),
+            _ => throw new InvalidDataException("the snapshot was not written by this version of Mommie.Replication"),
+        };
+
+    public PagedValue Combine() =>
+        new(
+            Sessions is null
+                ? Pages.Combine([Header.Encode()], Machine, Backup)
+                : Pages.Combine([Header.Encode()], Machine, Backup, Sessions, Epoch)
+        );
+}
+
 /// <summary>The first page of a service's snapshot.</summary>
-/// <param name="Format">The service format, in which the state machine's pages are encoded.</param>
+/// <param name="Format">The service format.</param>
 /// <param name="Position">How many batches have been executed.</param>
 /// <param name="Version">The version of the state machine.</param>
 /// <param name="IsClosed">Whether a final backup has closed the service.</param>
 /// <param name="PinnedAt">The position of the backup in progress; 0 if there is none.</param>
 internal sealed record ServiceHeader(int Format, long Position, int Version, bool IsClosed, long PinnedAt)
 {
-    /// <summary>Splits a snapshot into its header, the state machine's pages, and those of the backup in progress.</summary>
-    public static (ServiceHeader Header, IReadOnlyList<Page> Pages, IReadOnlyList<Page> Pinned) Split(
-        PagedValue snapshot
-    )
-    {
-        if (
-            Pages.Split(snapshot.Pages)
-            is not [
-                [{ Bytes.Span: [>= CodecContext.LegacyFormat and <= CodecContext.LatestFormat, ..] } first],
-                var pages,
-                var pinned,
-            ]
-        )
-        {
-            throw new InvalidDataException("the snapshot was not written by this version of Mommie.Replication");
-        }
+    /// <summary>The format of new services: the encoding of format 2, with sessions and handovers.</summary>
+    public const int SessionFormat = 3;
 
-        var cursor = new ByteCursor(first.Bytes);
-        return (
-            new(cursor.ReadByte(), cursor.ReadInt64(), cursor.ReadInt32(), cursor.ReadByte() != 0, cursor.ReadInt64()),
-            pages,
-            pinned
+    /// <summary>The format in which the state machine's pages are encoded.</summary>
+    public int CodecFormat => Math.Min(Format, CodecContext.LatestFormat);
+
+    public static ServiceHeader Read(Page page)
+    {
+        var cursor = new ByteCursor(page.Bytes);
+        return new(
+            cursor.ReadByte(),
+            cursor.ReadInt64(),
+            cursor.ReadInt32(),
+            cursor.ReadByte() != 0,
+            cursor.ReadInt64()
         );
     }
 
-    public PagedValue Combine(IReadOnlyList<Page> pages, IReadOnlyList<Page> pinned)
+    public Page Encode()
     {
         var header = new ArrayBufferWriter<byte>();
         header.WriteByte((byte)Format);
@@ -46,6 +79,6 @@ internal sealed record ServiceHeader(int Format, long Position, int Version, boo
         header.WriteInt32(Version);
         header.WriteByte(IsClosed ? (byte)1 : (byte)0);
         header.WriteInt64(PinnedAt);
-        return new(Pages.Combine([new(header.WrittenSpan.ToArray())], pages, pinned));
+        return new(header.WrittenSpan.ToArray());
     }
 }

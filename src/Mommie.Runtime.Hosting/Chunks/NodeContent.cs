@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Nodes.Promises;
+using Mommie.Runtime.Wire;
 using Mommie.Runtime.Wire.Chunks;
 
 namespace Mommie.Runtime.Hosting.Chunks;
@@ -40,6 +41,9 @@ internal sealed class NodeContent(Plan plan, HostLimits limits)
         pins.AddOrUpdate(statement, present);
         return present.ConvertAll(content => content.Value);
     }
+
+    /// <inheritdoc cref="ChunkStore.SharedPages"/>
+    public void SharePages(Func<TreeId, Page?> find) => Store.SharedPages = id => find(new(id));
 
     public bool IsCharged(WireStatement statement) => charged.ContainsKey(statement);
 

@@ -38,7 +38,7 @@ internal sealed class ChannelOptions(ChannelIdentity identity)
         };
 
     // SslStream builds a chain before it calls back, and by default downloads whatever the peer's certificate points to.
-    private static X509ChainPolicy Offline() =>
+    internal static X509ChainPolicy Offline() =>
         new()
         {
             DisableCertificateDownloads = true,

@@ -7,7 +7,7 @@ namespace Mommie.Runtime.Hosting.Connections;
 /// Accepts connections and lets each prove who it is within a time. Of those that have not, only so many are open at
 /// once: a further one ends the oldest, so that strangers can neither fill the memory nor keep others out.
 /// </summary>
-internal sealed class Listener(EventLoop loop, Socket socket, HostLimits limits, TimeProvider time)
+internal sealed class Listener(EventLoop loop, IAcceptor socket, HostLimits limits, TimeProvider time)
 {
     private static readonly TimeSpan PauseAfterError = TimeSpan.FromMilliseconds(100);
 

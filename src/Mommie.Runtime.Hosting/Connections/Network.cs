@@ -18,7 +18,7 @@ internal sealed class Network(NodeSetup setup, EventLoop loop, Trunks? trunks, H
     private const string Blocked = "the network between them has failed";
 
     private readonly Identity identity = new(setup.Plan, setup.Self, setup.Log?.Incarnation);
-    private readonly Transport transport = new(setup.Channel, loop, setup.Limits.HandshakeTime);
+    private readonly Transport transport = new(setup.Channel, loop, setup.Limits.HandshakeTime) { Route = setup.Route };
     private readonly PeerAddresses addresses = new(setup.Directory);
     private readonly LogLimiter refusals = new();
     private readonly CancellationTokenSource closing = new();
@@ -43,9 +43,13 @@ internal sealed class Network(NodeSetup setup, EventLoop loop, Trunks? trunks, H
         var me = principals.FindIndex(p => p.Name == setup.Self.Name);
         if (setup.Socket is not null || principals[me].Address is not null)
         {
-            var socket = setup.Socket ?? Transport.Listen(principals[me].Address!);
-            socket.Listen(setup.Limits.UnauthenticatedConnections);
-            listener = new(loop, socket, setup.Limits, setup.Time);
+            var acceptor =
+                setup.Acceptor
+                ?? new SocketAcceptor(
+                    setup.Socket ?? Transport.Listen(principals[me].Address!),
+                    setup.Limits.UnauthenticatedConnections
+                );
+            listener = new(loop, acceptor, setup.Limits, setup.Time);
             _ = listener.AcceptAsync(
                 (accepted, greeting) => AcceptAsync(transport.StreamOf(accepted), greeting),
                 e => HostLog.AcceptFailed(logger, setup.Self, e)

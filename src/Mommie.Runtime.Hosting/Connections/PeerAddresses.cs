@@ -29,7 +29,7 @@ internal sealed class PeerAddresses(NodeDirectory? directory)
     private static string? AddressIn(Plan? plan, Principal peer) =>
         plan?.Principals.FirstOrDefault(p => p.Name == peer.Name)?.Address;
 
-    private static string PlanPath(NodeDirectory directory) => Path.Combine(directory.Location, KeyFiles.Plan);
+    private static string PlanPath(NodeDirectory directory) => Path.Combine(directory.KeysLocation, KeyFiles.Plan);
 
     private static DateTime LastWritten(NodeDirectory? directory) =>
         directory is not null && new FileInfo(PlanPath(directory)) is { Exists: true } file

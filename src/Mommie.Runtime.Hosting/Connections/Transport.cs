@@ -23,6 +23,9 @@ internal sealed class Transport(ChannelIdentity? identity, EventLoop loop, TimeS
 
     private static ReadOnlySpan<byte> Shared => "MOMMIE\0m"u8;
 
+    /// <inheritdoc cref="NodeSetup.Route"/>
+    public byte[]? Route { get; init; }
+
     /// <summary>Binds a socket to an address of the plan.</summary>
     /// <exception cref="SocketException">The address is taken, or not one of this machine.</exception>
     public static Socket Listen(string address)
@@ -79,7 +82,21 @@ internal sealed class Transport(ChannelIdentity? identity, EventLoop loop, TimeS
     {
         var (host, port) = Split(address);
         var all = IPAddress.TryParse(host, out var known) ? [known] : await Dns.GetHostAddressesAsync(host, deadline);
-        return await ConnectAsync([.. all.Select(ip => new IPEndPoint(ip, port))], deadline);
+        var stream = await ConnectAsync([.. all.Select(ip => new IPEndPoint(ip, port))], deadline);
+        try
+        {
+            if (Route is not null)
+            {
+                await stream.WriteAsync(Route, deadline);
+            }
+
+            return stream;
+        }
+        catch
+        {
+            await stream.DisposeAsync();
+            throw;
+        }
     }
 
     /// <summary>Tries endpoints in turn. Each gets a share of the time, so a silent one cannot use up the deadline.</summary>

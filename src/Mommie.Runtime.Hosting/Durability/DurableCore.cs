@@ -187,6 +187,9 @@ internal sealed class DurableCore : INodeCore
     /// <summary>Appends an entry for <see cref="IDurablePart.Replay"/>. It waits for the next flush, or for <see cref="Hurry"/>.</summary>
     public void Log(EntryKind kind, ReadOnlySpan<byte> payload) => commit.Entries.OfPart(kind, payload);
 
+    /// <inheritdoc cref="ExtensionHost.AfterFlush"/>
+    public void AfterFlush(Action effect) => commit.Then(effect);
+
     /// <inheritdoc cref="ExtensionHost.Witness"/>
     public void Witness(long digest) => outbound.Fingerprint.Add(digest);
 

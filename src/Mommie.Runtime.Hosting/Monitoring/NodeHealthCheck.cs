@@ -32,6 +32,12 @@ internal sealed class NodeHealthCheck(
             .WaitAsync(cancellationToken)
             .ConfigureAwait(false);
         var nodes = reports.SelectMany(report => report).Select(judge).ToList();
+        if (withoutNodes == HealthStatus.Unhealthy)
+        {
+            var probes = ReadinessProbe.All.Where(probe => IsSelected(probe.Directory));
+            nodes.AddRange(probes.Select(probe => probe.Check()).OfType<NodeHealth>());
+        }
+
         var errors = nodes.Select(node => node.Error).OfType<string>().ToList();
         var warnings = nodes.SelectMany(node => node.Warnings).ToList();
         return nodes.Count == 0 ? new(withoutNodes, "no node runs in this process")
@@ -46,11 +52,14 @@ internal sealed class NodeHealthCheck(
 
     private static string Normalised(string path) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
 
-    private bool IsSelected(NodeMonitor monitor) => directories.Exists(directory => IsIn(monitor, directory));
+    private bool IsSelected(NodeMonitor monitor) =>
+        monitor.IsProbed && (directories.Contains(null) || monitor.Directories.Any(IsSelected));
 
-    private static bool IsIn(NodeMonitor monitor, string? directory) =>
-        directory is null
-        || monitor
-            .Directories.Select(Normalised)
-            .Any(own => own == Normalised(directory) || Path.GetDirectoryName(own) == Normalised(directory));
+    private bool IsSelected(string own) => directories.Exists(directory => directory is null || IsIn(own, directory));
+
+    private static bool IsIn(string own, string directory) =>
+        (Normalised(own) + Path.DirectorySeparatorChar).StartsWith(
+            Normalised(directory) + Path.DirectorySeparatorChar,
+            StringComparison.Ordinal
+        );
 }

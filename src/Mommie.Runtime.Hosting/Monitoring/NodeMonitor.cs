@@ -38,6 +38,9 @@ internal sealed class NodeMonitor : IDisposable
     /// <summary>The monitors of every <see cref="NodeHost"/> and <see cref="ClientGateway"/> of this process.</summary>
     public static ICollection<NodeMonitor> All => Monitors.Keys;
 
+    /// <inheritdoc cref="NodeSetup.IsProbed"/>
+    public bool IsProbed => nodes[0].Setup.IsProbed?.Invoke() != false;
+
     /// <summary>The key directories of the nodes.</summary>
     public IEnumerable<string> Directories => nodes.Select(node => node.Setup.Directory?.Location).OfType<string>();
 

@@ -23,6 +23,19 @@ internal sealed class ExtensionHost(INodeExtension extension, Node node, ILoop l
     /// <summary>During a firing: notes something that replay must reproduce, or else the node does not start.</summary>
     public void Witness(long digest) => durable?.Witness(digest);
 
+    /// <summary>Runs an effect once everything that the node has taken in so far is durable. It must not throw.</summary>
+    public void AfterFlush(Action effect)
+    {
+        if (durable is null)
+        {
+            effect();
+        }
+        else
+        {
+            durable.AfterFlush(effect);
+        }
+    }
+
     /// <summary>Appends an entry to the write-ahead log, without waiting for a flush.</summary>
     public void Log(ReadOnlySpan<byte> entry)
     {

@@ -112,6 +112,9 @@ public sealed class NodeHost : IAsyncDisposable
     /// <summary>Before the start: OUTPUTs are repeated after a restart until <see cref="Confirm"/> has counted them.</summary>
     internal void AwaitConfirmation() => node.AwaitsConfirmation = true;
 
+    /// <summary>Stops the node as a crash would, for an owner that is about to delete its directory.</summary>
+    internal void SkipFinalSnapshot() => loop.Post(_ => node.Stop(), null);
+
     /// <inheritdoc cref="Node.Confirm"/>
     internal void Confirm(int count) => loop.Post(_ => node.Confirm(count), null);
 

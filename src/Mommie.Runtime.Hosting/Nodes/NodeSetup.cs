@@ -3,6 +3,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Hosting.Chunks.Storage;
+using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Hosting.Delivery.Stages;
 using Mommie.Runtime.Hosting.Nodes;
 using Mommie.Runtime.Hosting.Observing;
@@ -84,6 +85,15 @@ public sealed record NodeSetup
     /// <summary>A library's additions to the host; null if there are none.</summary>
     internal INodeExtension? Extension { get; init; }
 
+    /// <summary>The connections of a node that shares its port; null if it listens itself.</summary>
+    internal IAcceptor? Acceptor { get; init; }
+
+    /// <summary>Begins each outbound connection, to select a node behind a shared port; null for none.</summary>
+    internal byte[]? Route { get; init; }
+
+    /// <summary>Whether the health checks of this process include the node now; null for always.</summary>
+    internal Func<bool>? IsProbed { get; init; }
+
     /// <summary>Whether recovery fails if the node does not repeat the effects in its log.</summary>
     internal bool ChecksReplay { get; init; } = true;
 
@@ -102,7 +112,19 @@ public sealed record NodeSetup
             throw new SettingException(error);
         }
 
-        if (!PlanLimits.TryApply(directory.Plan, options.Limits, out var limits, out error))
+        return Open(program, directory, options, application);
+    }
+
+    /// <summary>Makes a node of a directory, which it takes over.</summary>
+    /// <exception cref="SettingException">The plan's limits are invalid, or there is no log to recover from.</exception>
+    internal static NodeSetup Open(
+        NodeProgram program,
+        NodeDirectory directory,
+        NodeHostOptions options,
+        object? application
+    )
+    {
+        if (!PlanLimits.TryApply(directory.Plan, options.Limits, out var limits, out var error))
         {
             directory.Dispose();
             throw new SettingException(error);

@@ -53,7 +53,7 @@ public static class MommieServices
         ));
     }
 
-    private static NodeSetup Complete(NodeSetup setup, IServiceProvider provider) =>
+    internal static NodeSetup Complete(NodeSetup setup, IServiceProvider provider) =>
         setup with
         {
             Logger =

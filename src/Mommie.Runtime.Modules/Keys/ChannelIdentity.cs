@@ -1,16 +1,18 @@
+using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
 namespace Mommie.Runtime.Modules.Keys;
 
-/// <summary>What a principal authenticates channels with: its certificate, and the authority that signed everybody's.</summary>
+/// <summary>What a principal authenticates channels with: its certificate, and the authority that signed everybody's or their pinned keys.</summary>
 public sealed class ChannelIdentity : IDisposable
 {
-    private readonly X509Certificate2 authority;
+    private readonly X509Certificate2? authority;
+    private readonly string[] pins;
 
-    internal ChannelIdentity(X509Certificate2 certificate, X509Certificate2 authority)
+    internal ChannelIdentity(X509Certificate2 certificate, X509Certificate2? authority, string[] pins)
     {
         Certificate = certificate;
-        this.authority = authority;
+        (this.authority, this.pins) = (authority, pins);
     }
 
     /// <summary>The principal's certificate, with its private key.</summary>
@@ -21,6 +23,13 @@ public sealed class ChannelIdentity : IDisposable
     /// <returns>The principal; null where the authority of this epoch has not signed it.</returns>
     public Principal? Recognise(X509Certificate2 certificate)
     {
+        if (authority is null)
+        {
+            var pin = PinOf(certificate.PublicKey.ExportSubjectPublicKeyInfo());
+            var name = certificate.GetNameInfo(X509NameType.SimpleName, false);
+            return pins.Contains($"{name} {pin}") ? new Principal(name) : null;
+        }
+
         using var chain = new X509Chain();
         chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
         chain.ChainPolicy.CustomTrustStore.Add(authority);
@@ -35,6 +44,9 @@ public sealed class ChannelIdentity : IDisposable
     public void Dispose()
     {
         Certificate.Dispose();
-        authority.Dispose();
+        authority?.Dispose();
     }
+
+    /// <summary>The SHA-256 of a SubjectPublicKeyInfo, in hexadecimal.</summary>
+    internal static string PinOf(byte[] publicKey) => Convert.ToHexStringLower(SHA256.HashData(publicKey));
 }

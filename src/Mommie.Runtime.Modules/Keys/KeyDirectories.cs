@@ -20,7 +20,11 @@ public static class KeyDirectories
     /// <param name="directory">Where the directories of the principals go.</param>
     /// <param name="overwrite">Whether directories of keys that are there may be replaced.</param>
     /// <returns>Null, or why nothing was written.</returns>
-    public static string? Create(Plan plan, string directory, bool overwrite = false)
+    public static string? Create(Plan plan, string directory, bool overwrite = false) =>
+        CreateWith(plan, directory, overwrite, (_, _) => { });
+
+    /// <summary>As <see cref="Create"/>. Before the directories are renamed, <paramref name="complete"/> may add to them.</summary>
+    internal static string? CreateWith(Plan plan, string directory, bool overwrite, Action<Plan, string> complete)
     {
         if (PlanCheck.Problem(plan) is { } problem)
         {
@@ -38,7 +42,7 @@ public static class KeyDirectories
             }
 
             CreateDurably(beside + ".new");
-            Write(plan, beside + ".new");
+            complete(Write(plan, beside + ".new"), beside + ".new");
             SyncTree(beside + ".new");
             Replace(target, beside);
             return null;
@@ -116,7 +120,8 @@ public static class KeyDirectories
                 && !name.StartsWith(StagingPrefix, StringComparison.Ordinal)
             );
 
-    private static void CreateDurably(string directory)
+    /// <summary>Creates a directory and its parents, so that they survive a power failure.</summary>
+    internal static void CreateDurably(string directory)
     {
         if (!Directory.Exists(directory) && Path.GetDirectoryName(directory) is { } parent)
         {
@@ -155,7 +160,7 @@ public static class KeyDirectories
         return other is null ? null : $"{target} is not replaced: {other} is no directory of a principal";
     }
 
-    private static void Write(Plan plan, string directory)
+    private static Plan Write(Plan plan, string directory)
     {
         var first = plan with { Revision = null };
         var named = first with
@@ -185,9 +190,12 @@ public static class KeyDirectories
                 WriteFile(Path.Combine(own, KeyFiles.Secrets, KeyFiles.CertificateKey), key, true);
             }
         }
+
+        return named;
     }
 
-    private static void WriteFile(string path, string text, bool isSecret)
+    /// <summary>Writes and syncs a new file.</summary>
+    internal static void WriteFile(string path, string text, bool isSecret)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };

@@ -30,6 +30,15 @@ internal static class KeyFiles
     /// <summary>The authority that signed everybody's certificate.</summary>
     public const string Authority = "authority.crt";
 
+    /// <summary>Instead of an authority: a line with the name and the public key's SHA-256 for each principal.</summary>
+    public const string Pins = "channel.pins";
+
+    /// <summary>Names the subdirectory of the current epoch, once a service has been reconfigured.</summary>
+    public const string CurrentEpoch = "epoch";
+
+    /// <summary>The folder of those subdirectories.</summary>
+    public const string Epochs = "epochs";
+
     /// <summary>A directory of root's at the top of every ext4 volume.</summary>
     public const string LostAndFound = "lost+found";
 
@@ -42,6 +51,9 @@ internal static class KeyFiles
     /// <returns>Its path in the principal's directory.</returns>
     public static string PathOf(PlannedKey key, bool isSecret) =>
         Path.Combine(isSecret ? Secrets : Public, key.Name + (IsPem(key) ? ".pem" : ".key"));
+
+    /// <summary>The channel file of a principal whose keys are in another's directory.</summary>
+    public static string OfGuest(string principal, string file) => $"{principal}.{file}";
 
     /// <summary>What the file of a key says: PEM, or a secret key as base64.</summary>
     /// <param name="key">The key.</param>

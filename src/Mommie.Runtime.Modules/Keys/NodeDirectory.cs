@@ -15,11 +15,11 @@ public sealed class NodeDirectory : IDisposable
     private const string Forgetful =
         "It does not remember what it said then, and could contradict it: make new keys for all principals";
 
-    private readonly string path;
+    private string path;
 
     private NodeDirectory(string path, string name, Plan plan, KeyRing keys, ChannelIdentity? channel)
     {
-        this.path = path;
+        this.path = KeysLocation = path;
         Name = name;
         Plan = plan;
         Keys = keys;
@@ -40,6 +40,9 @@ public sealed class NodeDirectory : IDisposable
 
     /// <summary>The path of the principal's own directory.</summary>
     internal string Location => path;
+
+    /// <summary>The directory of its plan and keys: <see cref="Location"/>, unless it is a guest.</summary>
+    internal string KeysLocation { get; }
 
     /// <summary>Whether the principal has started with these keys before.</summary>
     internal bool IsUsed => File.Exists(Path.Combine(path, KeyFiles.Started));
@@ -101,6 +104,26 @@ public sealed class NodeDirectory : IDisposable
             error = $"{file} cannot be read: {e.Message}";
             return false;
         }
+    }
+
+    /// <summary>Reads a principal whose keys are in another's directory. Its own has only its log.</summary>
+    /// <exception cref="IOException">Its own directory cannot be created.</exception>
+    internal static bool OpenGuest(
+        string host,
+        string name,
+        string own,
+        [NotNullWhen(true)] out NodeDirectory? directory,
+        [NotNullWhen(false)] out string? error
+    )
+    {
+        if (!Open(host, name, out directory, out error))
+        {
+            return false;
+        }
+
+        KeyDirectories.CreateDurably(Path.GetFullPath(own));
+        directory.path = own;
+        return true;
     }
 
     /// <summary>Which principals can still start: each directory is good for one start.</summary>
@@ -242,12 +265,16 @@ public sealed class NodeDirectory : IDisposable
 
     private static ChannelIdentity ReadChannel(string own, string name, out string file)
     {
+        var pins = file = Path.Combine(own, KeyFiles.Public, KeyFiles.Pins);
+        var pinned = File.Exists(pins) ? File.ReadAllLines(pins) : null;
         file = Path.Combine(own, KeyFiles.Public, KeyFiles.Authority);
-        var authority = X509CertificateLoader.LoadCertificateFromFile(file);
-        file = Path.Combine(own, KeyFiles.Public, KeyFiles.Certificate);
+        var authority = pinned is null ? X509CertificateLoader.LoadCertificateFromFile(file) : null;
+        var isGuest = File.Exists(Path.Combine(own, KeyFiles.Public, KeyFiles.OfGuest(name, KeyFiles.Certificate)));
+        string Named(string plain) => isGuest ? KeyFiles.OfGuest(name, plain) : plain;
+        file = Path.Combine(own, KeyFiles.Public, Named(KeyFiles.Certificate));
         var certificate = X509Certificate2.CreateFromPemFile(
             file,
-            Path.Combine(own, KeyFiles.Secrets, KeyFiles.CertificateKey)
+            Path.Combine(own, KeyFiles.Secrets, Named(KeyFiles.CertificateKey))
         );
         if (OperatingSystem.IsWindows())
         {
@@ -256,7 +283,7 @@ public sealed class NodeDirectory : IDisposable
             certificate = X509CertificateLoader.LoadPkcs12(ephemeral.Export(X509ContentType.Pkcs12), password: null);
         }
 
-        var channel = new ChannelIdentity(certificate, authority);
+        var channel = new ChannelIdentity(certificate, authority, pinned ?? []);
         return channel.Recognise(certificate) == new Principal(name)
             ? channel
             : throw new CryptographicException($"it is no certificate of {name} by the authority of this epoch");

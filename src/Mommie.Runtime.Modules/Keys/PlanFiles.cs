@@ -10,15 +10,38 @@ internal static class PlanFiles
     /// <exception cref="IOException">The path cannot be listed.</exception>
     /// <exception cref="UnauthorizedAccessException">The user may not list it.</exception>
     public static IReadOnlyList<string> DirectoriesAt(string path) =>
-        HasPlan(path)
-            ? [path]
+        HasPlan(Current(path))
+            ? [Current(path)]
             :
             [
                 .. Directory
                     .GetDirectories(path)
-                    .Where(d => Path.GetFileName(d) != KeyFiles.LostAndFound && HasPlan(d))
-                    .Order(StringComparer.Ordinal),
+                    .Where(d => Path.GetFileName(d) != KeyFiles.LostAndFound)
+                    .Order(StringComparer.Ordinal)
+                    .Select(Current)
+                    .Where(HasPlan),
             ];
+
+    /// <summary>Where a replica's directory holds the node of its current epoch; any other directory itself.</summary>
+    public static string Current(string directory)
+    {
+        var pointer = Path.Combine(directory, KeyFiles.CurrentEpoch);
+        return
+            File.Exists(pointer)
+            && Path.Combine(directory, KeyFiles.Epochs, File.ReadAllText(pointer).Trim()) is var current
+            && Directory.Exists(current)
+            ? current
+            : directory;
+    }
+
+    /// <summary>Reverses <see cref="Current"/>.</summary>
+    public static string HostOf(string directory) =>
+        Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(directory)) is { } parent
+        && Path.GetFileName(parent) == KeyFiles.Epochs
+        && Path.GetDirectoryName(parent) is { } host
+        && File.Exists(Path.Combine(host, KeyFiles.CurrentEpoch))
+            ? host
+            : directory;
 
     /// <summary>Reads a plan, and refuses one that was edited by hand. Throws what <see cref="File.ReadAllBytes"/> throws.</summary>
     public static bool TryRead(string file, [NotNullWhen(true)] out Plan? plan, [NotNullWhen(false)] out string? error)

@@ -91,7 +91,7 @@ public static class PlanText
             .SelectMany(line => line.Stages)
             .Any(s => s.Holders.Values.Any(h => h is null));
 
-    private static ReadOnlySpan<byte> ToUtf8(ReadOnlySpan<byte> text) =>
+    internal static ReadOnlySpan<byte> ToUtf8(ReadOnlySpan<byte> text) =>
         ByteOrderMark.EncodingOf(text) is { } encoding
             ? Encoding.UTF8.GetBytes(encoding.GetString(text[encoding.Preamble.Length..]))
             : text;

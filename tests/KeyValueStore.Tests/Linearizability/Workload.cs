@@ -15,10 +15,17 @@ internal sealed class Workload(Uri store) : IDisposable
     private readonly ConcurrentQueue<Operation> history = new();
     private long values;
     private long answered;
+    private long failed;
+    private long longestWait;
 
     public IReadOnlyCollection<Operation> History => history;
 
     public long Answered => Interlocked.Read(ref answered);
+
+    public long Failed => Interlocked.Read(ref failed);
+
+    /// <summary>The longest that an answered call has taken since this was last asked.</summary>
+    public TimeSpan TakeLongestWait() => new(Interlocked.Exchange(ref longestWait, 0));
 
     /// <summary>
     /// Reads and writes a few contended keys. One call in twenty writes a key of its own, whose loss no later write can hide.
@@ -77,10 +84,13 @@ internal sealed class Workload(Uri store) : IDisposable
     {
         try
         {
+            var start = Stopwatch.GetTimestamp();
             using var response = await http.SendAsync(request);
             if (response.StatusCode is HttpStatusCode.OK or HttpStatusCode.NotFound)
             {
                 Interlocked.Increment(ref answered);
+                lock (history)
+                    longestWait = Math.Max(longestWait, Stopwatch.GetElapsedTime(start).Ticks);
                 return (response.StatusCode, await response.Content.ReadAsStringAsync());
             }
         }
@@ -93,6 +103,7 @@ internal sealed class Workload(Uri store) : IDisposable
             request.Dispose();
         }
 
+        Interlocked.Increment(ref failed);
         await Task.Delay(10 * Pause);
         return null;
     }

@@ -1,6 +1,9 @@
+using KeyValueStore.Tests.Reconfiguring;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Mommie.Replication;
+using Mommie.Replication.Hosting;
 using Xunit.MicrosoftTestingPlatform;
 using Xunit.Runner.InProc.SystemConsole;
 
@@ -25,7 +28,9 @@ internal static class EntryPoint
         StoreCodec
             .AddTo(builder.Services)
             .AddReplica<StoreVersion2, Command, Lookup>(new() { Keys = keys, Replica = name });
-        await builder.Build().RunAsync();
+        var host = builder.Build();
+        _ = KillSwitch.WatchAsync(host.Services.GetServices<IHostedService>().OfType<ReplicaHost>().Single(), keys);
+        await host.RunAsync();
         return Environment.ExitCode;
     }
 }

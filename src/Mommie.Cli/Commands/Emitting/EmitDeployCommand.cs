@@ -5,6 +5,7 @@ using Mommie.Cli.Rendering;
 using Mommie.Cluster;
 using Mommie.Cluster.Programs;
 using Mommie.Deploying;
+using Mommie.Replication.Protocols;
 using Mommie.Tooling.Input;
 
 namespace Mommie.Cli.Commands;
@@ -42,6 +43,16 @@ internal static class EmitDeployCommand
             "PATH"
         );
         var application = Text("--application", "Path of the application assembly on the target hosts", "DLL");
+        var serviceHost = Text(
+            "--service-host",
+            "Run this executable of an application on Mommie.Replication instead of mommie",
+            "PATH"
+        );
+        var httpPort = new Option<ushort?>("--http-port")
+        {
+            Description = "Port at which that application serves HTTP (default: 8080)",
+            HelpName = "PORT",
+        };
         var mechanismsAt = Text(
             "--mechanisms-at",
             "Path of the --mechanisms assembly on the target hosts (default: its full local path)",
@@ -69,9 +80,24 @@ internal static class EmitDeployCommand
             output,
         };
         plan.AddTo(command);
-        foreach (var option in new[] { name, keys, image, tool, application, mechanismsAt, storage })
+        foreach (var option in new[] { name, keys, image, tool, application, serviceHost, mechanismsAt, storage })
             command.Add(option);
         command.Add(monitorPort);
+        command.Add(httpPort);
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(serviceHost) is null)
+                return;
+            if (result.GetResult(application) is not null)
+                result.AddError(
+                    "--service-host runs the application itself, so it cannot be combined with --application"
+                );
+            else if (
+                result.GetResult(monitorPort)?.Tokens is [{ Value: "0" }]
+                && result.GetResult(target)?.Tokens is [{ Value: "compose" or "kubernetes" }]
+            )
+                result.AddError("--service-host needs a monitor port in containers, for their health checks");
+        });
         command.SetAction(parse =>
             session.Run(
                 parse,
@@ -90,6 +116,8 @@ internal static class EmitDeployCommand
                             Image = parse.GetValue(image) ?? "mommie",
                             Tool = parse.GetValue(tool),
                             Application = parse.GetValue(application),
+                            ServiceHost = parse.GetValue(serviceHost),
+                            HttpPort = parse.GetValue(httpPort) ?? 8080,
                             Mechanisms = parse.GetValue(plan.Mechanisms),
                             MechanismsAt =
                                 parse.GetValue(mechanismsAt)
@@ -125,6 +153,13 @@ internal static class EmitDeployCommand
             prepared = Preparation.Prepare(program, deployment, preparation, progress, session.Terminal.Interrupted);
         if (prepared.Plan is { } plan)
         {
+            if (options.ServiceHost is not null && !ServiceProtocol.Runs(plan))
+                throw new InputException(
+                    "MOM8001",
+                    program.Path,
+                    "--service-host is for the programs of Mommie.Replication",
+                    "`mommie new DIR --services` writes them."
+                );
             using var scratch = new ScratchDirectory("emit");
             // What does not compile would not run there.
             var code = session.Compute(() =>

@@ -1,8 +1,9 @@
 using System.CommandLine;
 using Mommie.Cli.Options;
 using Mommie.Cli.Rendering;
-using Mommie.Replication.Codecs;
+using Mommie.Replication.Hosting;
 using Mommie.Replication.Protocols;
+using Mommie.Replication.Replicas;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Tooling.Input;
 
@@ -22,6 +23,10 @@ internal static class KeysCommand
         {
             Description = "Change timeouts, batching, addresses and limits in DIR, keeping its keys and data",
         };
+        var encrypt = new Option<bool>("--encrypt")
+        {
+            Description = "Use TLS between the nodes of a service program, without editing its deployment",
+        };
         var restore = KeysRestore.Option();
         var command = new Command("keys", "Prove a deployment and generate each principal's plan and keys")
         {
@@ -29,6 +34,7 @@ internal static class KeysCommand
             output,
             update,
             restore,
+            encrypt,
             limits.Option,
         };
         options.AddTo(command);
@@ -49,6 +55,7 @@ internal static class KeysCommand
                         limits.Read(parse),
                         parse.GetRequiredValue(output)
                     );
+                    request = parse.GetValue(encrypt) ? Encrypted(request) : request;
                     var keepsAddresses = parse.GetResult(options.Addresses) is not { Implicit: false };
                     return parse.GetValue(update)
                         ? KeysUpdate.Run(session, renderer, request, keepsAddresses)
@@ -74,8 +81,8 @@ internal static class KeysCommand
         {
             plan =
                 restore?.Apply(plan)
-                ?? (ServiceProtocol.Runs(plan) ? plan with { ServiceFormat = CodecContext.LatestFormat } : plan);
-            if (KeyDirectories.Create(plan with { Limits = request.LimitsOver(null) }, directory) is { } refusal)
+                ?? (ServiceProtocol.Runs(plan) ? plan with { ServiceFormat = ServiceHeader.SessionFormat } : plan);
+            if (Dealer.Create(plan with { Limits = request.LimitsOver(null) }, directory) is { } refusal)
                 throw Refused(directory, refusal);
             foreach (var principal in plan.Principals)
                 renderer.Line(
@@ -87,6 +94,19 @@ internal static class KeysCommand
         renderer.Diagnostics([.. prepared.Diagnostics, .. restore?.Warnings() ?? []], prepared.Code);
         return prepared.Code;
     }
+
+    private static KeysRequest Encrypted(KeysRequest request) =>
+        ServiceProtocol.All.Any(protocol => protocol.Program.Name == DeploymentText.ProgramOf(request.Deployment.Text))
+            ? request with
+            {
+                Deployment = new(request.Deployment.Path, DeploymentText.Encrypted(request.Deployment.Text)),
+            }
+            : throw new InputException(
+                "MOM8001",
+                request.Deployment.Path,
+                "--encrypt is for the programs of Mommie.Replication",
+                "Add a [Channels] section with TLS."
+            );
 
     private static InputException Refused(string directory, string why) =>
         new(

@@ -4,6 +4,7 @@ using Mommie.Cli.Rendering;
 using Mommie.Replication.Backups;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Protocols;
+using Mommie.Replication.Replicas;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
 using Mommie.Tooling.Input;
@@ -57,7 +58,7 @@ internal sealed record KeysRestore(string File, string Hash, BackupHeader Header
             return plan with
             {
                 Backup = Hash,
-                ServiceFormat = Header.Format == CodecContext.LegacyFormat ? null : Header.Format,
+                ServiceFormat = Header.Format == CodecContext.LegacyFormat ? null : ServiceHeader.SessionFormat,
             };
         }
         catch (SettingException e)

@@ -44,7 +44,15 @@ internal static class KeysUpdate
 
     private static List<PlanFile> ReadPlans(string directory)
     {
-        var files = NodeDirectories.At(directory).Select(d => ReadPlan(Path.Combine(d, KeyFiles.Plan))).ToList();
+        var directories = NodeDirectories.At(directory);
+        if (directories.Any(d => PlanFiles.HostOf(d) != d))
+            throw new InputException(
+                "MOM6042",
+                directory,
+                "--update cannot change a service that has been reconfigured, because its operator has signed the plan",
+                "Use `mommie reconfigure`, which takes --timeout, --limit and --deployment."
+            );
+        var files = directories.Select(d => ReadPlan(Path.Combine(d, KeyFiles.Plan))).ToList();
         var first = files[0].Plan;
         return
             files.Find(f => (f.Plan.Epoch, f.Plan.DeploymentHash) != (first.Epoch, first.DeploymentHash)) is { } other
@@ -132,7 +140,7 @@ internal static class KeysUpdate
             "MOM6042",
             source.Path,
             $"--update cannot make this change, because tokens and logs depend on it: {string.Join("; ", reasons)}",
-            "Start a new epoch: `mommie backup --final`, then `mommie keys --restore` into a new directory."
+            "Start a new epoch: `mommie reconfigure` for a service on Mommie.Replication, otherwise new keys in a new directory."
         );
 
     private sealed record PlanFile(string Path, Plan Plan);

@@ -4,14 +4,14 @@ using Mommie.Api;
 using Mommie.Cli.Rendering;
 using Mommie.Replication;
 using Mommie.Replication.Clients;
-using Mommie.Replication.Hosting;
+using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Nodes;
 using Mommie.Tooling.Input;
 
 namespace Mommie.Cli.Commands;
 
-/// <summary>What <c>backup</c> and <c>upgrade</c> share: the operator's keys, and the reporting of a failed call.</summary>
+/// <summary>What <c>backup</c>, <c>upgrade</c> and <c>reconfigure</c> share: the operator's keys, and the reporting of a failed call.</summary>
 /// <param name="isRequired">Whether the command always needs the keys.</param>
 internal sealed class OperatorArguments(bool isRequired = true)
 {
@@ -30,8 +30,24 @@ internal sealed class OperatorArguments(bool isRequired = true)
     internal int Run(
         Session session,
         ParseResult parse,
-        Action<ServiceDirectory> validate,
+        Action<string> validate,
         Func<OperatorClient, CancellationToken, Task<string>> work
+    ) => Run(session, parse, validate, async (client, renderer, cancel) => Done(renderer, await work(client, cancel)));
+
+    /// <summary>Reports success in one line.</summary>
+    internal static ExitCode Done(IRenderer renderer, string line)
+    {
+        renderer.Line(line);
+        renderer.Diagnostics([], ExitCode.Ok);
+        return ExitCode.Ok;
+    }
+
+    /// <summary>The same for work that reports by itself.</summary>
+    internal int Run(
+        Session session,
+        ParseResult parse,
+        Action<string> validate,
+        Func<OperatorClient, IRenderer, CancellationToken, Task<ExitCode>> work
     ) =>
         session.Run(
             parse,
@@ -44,29 +60,27 @@ internal sealed class OperatorArguments(bool isRequired = true)
     private static async Task<ExitCode> RunAsync(
         IRenderer renderer,
         string keys,
-        Action<ServiceDirectory> validate,
-        Func<OperatorClient, CancellationToken, Task<string>> work,
+        Action<string> validate,
+        Func<OperatorClient, IRenderer, CancellationToken, Task<ExitCode>> work,
         CancellationToken cancel
     )
     {
         try
         {
-            validate(ServiceDirectory.Read(keys));
+            validate(keys);
             await using var client = new OperatorClient(new() { Keys = keys, Timeout = Timeout }, NullLogger.Instance);
             await client.Connection.Started;
-            renderer.Line(await work(client, cancel));
-            renderer.Diagnostics([], ExitCode.Ok);
-            return ExitCode.Ok;
+            return await work(client, renderer, cancel);
         }
         catch (Exception e) when (e is SettingException or LogException)
         {
             throw new InputException("MOM6006", keys, $"the operator's client does not start: {e.Message}", null);
         }
-        catch (Exception e) when (e is CommandRejectedException or ServiceClosedException)
+        catch (Exception e) when (e is CommandRejectedException or ServiceClosedException or CallRefusedException)
         {
             throw new InputException("MOM8001", "", $"the service refuses: {e.Message}", null);
         }
-        catch (TimeoutException e)
+        catch (Exception e) when (e is TimeoutException or ReconfigurationException)
         {
             var fix = "Check the replicas with `mommie status`, then run this command again.";
             renderer.Diagnostics(

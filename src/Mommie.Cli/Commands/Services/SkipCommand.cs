@@ -42,11 +42,7 @@ internal static class SkipCommand
     {
         try
         {
-            var keys = ServiceDirectory.Read(root);
-            var directories = keys
-                .Replicas.Select(keys.DirectoryOf)
-                .Distinct()
-                .Where(d => File.Exists(Path.Combine(d, KeyFiles.Plan)));
+            var directories = PlanFiles.DirectoriesAt(Directory.Exists(root) ? root : ServiceDirectory.Read(root).Root);
             var replicas = directories
                 .Select(directory => new ReplicaFiles(directory))
                 .Where(files => files.LatestVersion is not null)
@@ -67,7 +63,7 @@ internal static class SkipCommand
                 renderer.Line($"{replica.Directory} will skip the batch at position {position}");
             }
 
-            if (replicas.Count < keys.Replicas.Count)
+            if (replicas.Count < ServiceDirectory.Read(replicas[0].Directory).Replicas.Count)
                 renderer.Line($"next, for every other replica: mommie skip --keys DIR --position {position}");
             renderer.Line("then restart all replicas");
             renderer.Diagnostics([], ExitCode.Ok);

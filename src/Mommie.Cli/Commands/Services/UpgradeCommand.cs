@@ -3,6 +3,7 @@ using Mommie.Replication.Clients;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Replicas;
+using Mommie.Runtime.Modules.Keys;
 using Mommie.Tooling.Input;
 
 namespace Mommie.Cli.Commands;
@@ -38,7 +39,9 @@ internal static class UpgradeCommand
         });
         command.SetAction(parse =>
         {
-            var step = parse.GetValue(version) is { } next ? ToVersion(next) : ToFormat(parse.GetValue(format) ?? 0);
+            var step = parse.GetValue(version) is { } next
+                ? ToVersion(next)
+                : ToFormat(parse.GetValue(format) ?? 0, parse.GetValue(force));
             return arguments.Run(
                 session,
                 parse,
@@ -62,45 +65,51 @@ internal static class UpgradeCommand
             (client, cancel) => client.UpgradeAsync(version, cancel)
         );
 
-    private static Step ToFormat(int format) =>
+    private static Step ToFormat(int format, bool isForced) =>
         new(
             "format",
             format,
             files => files.LatestFormat,
             "this version of Mommie.Replication",
-            (client, cancel) => client.RaiseFormatAsync(format, cancel)
+            (client, cancel) => client.RaiseFormatAsync(format, isForced, cancel)
         );
 
-    private static void Validate(ServiceDirectory keys, Step step, bool isForced)
+    private static void Validate(string root, Step step, bool isForced)
     {
         var (kind, target) = (step.Kind, step.Target);
-        if (kind == "format" && target != CodecContext.LatestFormat)
+        if (kind == "format" && target is not (CodecContext.LatestFormat or ServiceHeader.SessionFormat))
             throw new InputException(
                 "MOM8001",
                 "",
                 $"a service cannot move to format {target}",
-                $"The latest format is {CodecContext.LatestFormat}."
+                $"The latest format is {ServiceHeader.SessionFormat}."
             );
-        var installed = keys
-            .Replicas.Where(_ => !isForced)
-            .ToLookup(name =>
-                step.Installed(new(Path.Combine(keys.Root, name))) is { } latest ? latest >= target : (bool?)null
-            );
+        // For format 3 the replicas themselves are asked.
+        var replicas = isForced || (kind, target) is ("format", ServiceHeader.SessionFormat) ? [] : ReplicasOf(root);
+        var installed = replicas.ToLookup(name =>
+            step.Installed(new(PlanFiles.Current(Path.Combine(root, name)))) is { } latest
+                ? latest >= target
+                : (bool?)null
+        );
         if (installed[false].ToList() is { Count: > 0 } older)
             throw new InputException(
                 "MOM8001",
-                keys.Root,
+                root,
                 $"{kind} {target} is not installed on {Words.List(older)}, which the upgrade would stop",
                 $"Restart each replica with {step.Requirement}."
             );
         if (installed[null].ToList() is { Count: > 0 } unknown)
             throw new InputException(
                 "MOM8001",
-                keys.Root,
+                root,
                 $"this directory does not show which {kind} is installed on {Words.List(unknown)}",
                 $"Check that the file latest-{kind} in each replica's own directory says at least {target}, then pass --force."
             );
     }
+
+    private static IEnumerable<string> ReplicasOf(string root) =>
+        CallerDirectory.OfOperator(root)?.ReadChain().Head.Members.Select(member => member.Name)
+        ?? ServiceDirectory.Read(root).Replicas;
 
     private sealed record Step(
         string Kind,

@@ -33,6 +33,9 @@ internal sealed class ChunkStore(IReadOnlyCollection<string> types, bool isSimul
     /// <summary>Supplies values that this store lacks; for simulations.</summary>
     public ChunkStore? Fallback { get; set; }
 
+    /// <summary>Finds pages that another node of this process holds, so that they are neither fetched nor held twice.</summary>
+    public Func<ChunkId, Page?>? SharedPages { get; set; }
+
     /// <summary>The chunked TYPEs for which no core has asked for a format.</summary>
     public IReadOnlyCollection<string> Unbound => unbound;
 
@@ -72,7 +75,8 @@ internal sealed class ChunkStore(IReadOnlyCollection<string> types, bool isSimul
     public Content? Find(ChunkId root) =>
         contents.Find(root) ?? (Fallback?.Find(root) is { } other ? Add(other.Root) : null);
 
-    public IChunk? FindChunk(ChunkId id) => chunks.Find(id);
+    public IChunk? FindChunk(ChunkId id) =>
+        chunks.Find(id) ?? (SharedPages?.Invoke(id) is { } page ? chunks.Add(id, page) : null);
 
     /// <summary>Adds a complete value, whose tree must be the canonical one.</summary>
     public Content Add(IChunk root) => contents.Find(root.Id) ?? contents.Add(root.Id, new(Intern(root)));
@@ -81,7 +85,7 @@ internal sealed class ChunkStore(IReadOnlyCollection<string> types, bool isSimul
     /// <returns>An equal subtree that consists of indexed objects, so that pinning it keeps all its chunks findable.</returns>
     public IChunk Intern(IChunk chunk)
     {
-        if (chunks.Find(chunk.Id) is { } known)
+        if (FindChunk(chunk.Id) is { } known)
         {
             return known;
         }

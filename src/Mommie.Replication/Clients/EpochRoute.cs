@@ -1,0 +1,275 @@
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Messages;
+using Mommie.Replication.Network;
+using Mommie.Replication.Sessions;
+using Mommie.Runtime.Nodes;
+
+namespace Mommie.Replication.Clients;
+
+/// <summary>One envelope on its way, through any number of hosts and epochs.</summary>
+internal sealed class Delivery
+{
+    public Delivery(Envelope envelope, int host, Func<bool> isAbandoned)
+    {
+        (Bytes, Host, IsAbandoned) = (envelope.Encode(), host, isAbandoned);
+        Digest = Envelope.DigestOf(Bytes);
+    }
+
+    public byte[] Bytes { get; }
+
+    public byte[] Digest { get; }
+
+    public Func<bool> IsAbandoned { get; }
+
+    /// <summary>The index of the host to try first; afterwards, of the one that answered.</summary>
+    public int Host { get; set; }
+
+    public bool WasSent { get; private set; }
+
+    public byte[] SignedBy(SigningKey key)
+    {
+        Envelope.Sign(Bytes, Digest, key);
+        WasSent = true;
+        return Bytes;
+    }
+}
+
+/// <summary>
+/// A caller's connections to the hosts of one epoch. It submits an envelope through one host, tries further ones while no answer
+/// comes, and accepts an answer that t + 1 hosts vouch for.
+/// </summary>
+internal sealed class EpochRoute : IDisposable
+{
+    private const long FirstHedgeMilliseconds = 500;
+    private const long LongestHedgeMilliseconds = 2000;
+
+    private static readonly TimeSpan CheckPeriod = TimeSpan.FromMilliseconds(250);
+
+    private readonly SessionClient owner;
+    private readonly Gateway[] gateways;
+    private readonly Signal changed = new();
+    private readonly CancellationTokenSource closing = new();
+
+    public EpochRoute(SessionClient owner, Epoch epoch)
+    {
+        (this.owner, Epoch) = (owner, epoch);
+        gateways = [.. epoch.Members.Select((member, index) => new Gateway(member, index))];
+        foreach (var gateway in gateways)
+        {
+            _ = Task.Run(() => MaintainAsync(gateway));
+        }
+    }
+
+    public Epoch Epoch { get; }
+
+    public CancellationToken Closing => closing.Token;
+
+    /// <summary>The connections to hosts that have admitted this caller.</summary>
+    public IEnumerable<HostConnection> Connections =>
+        gateways.Select(gateway => gateway.Admission?.Connection).OfType<HostConnection>();
+
+    public bool IsDenied => gateways.Count(gateway => gateway.IsDenied) >= Epoch.Witnesses;
+
+    /// <summary>The final answer; null if the delivery was abandoned or the epoch has ended.</summary>
+    public async Task<Answer?> SubmitAsync(Delivery delivery)
+    {
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(Closing);
+        var (pending, tally) = (new List<Task<Reply>>(), new Tally(Epoch.Witnesses));
+        var (next, due, hedge) = (delivery.Host, 0L, FirstHedgeMilliseconds);
+        try
+        {
+            for (
+                var pulse = changed.Next;
+                !over.IsCancellationRequested && !delivery.IsAbandoned();
+                pulse = changed.Next
+            )
+            {
+                if (IsDenied)
+                {
+                    return new(AnswerStatus.Denied, default);
+                }
+
+                if (Environment.TickCount64 >= due && Send(delivery, next, pending, over.Token) is { } used)
+                {
+                    (next, due, hedge) = (
+                        used + 1,
+                        Environment.TickCount64 + hedge,
+                        Math.Min(2 * hedge, LongestHedgeMilliseconds)
+                    );
+                }
+
+                var wait =
+                    due - Environment.TickCount64 is > 0 and var left && left < CheckPeriod.TotalMilliseconds
+                        ? TimeSpan.FromMilliseconds(left)
+                        : CheckPeriod;
+                await Signal.WaitAsync(Task.WhenAny([.. pending, pulse]), wait, over.Token).ConfigureAwait(false);
+                foreach (var task in pending.FindAll(task => task.IsCompleted))
+                {
+                    pending.Remove(task);
+                    var reply = await task.ConfigureAwait(false);
+                    if (tally.Add(reply) is { } accepted)
+                    {
+                        delivery.Host = accepted.Host;
+                        return accepted.Answer;
+                    }
+
+                    if (reply is { IsVote: false, IsFinal: false })
+                    {
+                        (due, hedge) = (Math.Min(due, Environment.TickCount64 + 2), FirstHedgeMilliseconds);
+                    }
+                }
+            }
+
+            return null;
+        }
+        finally
+        {
+            over.Cancel();
+        }
+    }
+
+    public void Dispose() => closing.Cancel();
+
+    // Returns the index of the gateway; null if none is connected.
+    private int? Send(Delivery delivery, int first, List<Task<Reply>> pending, CancellationToken over)
+    {
+        var admitted = gateways
+            .OrderBy(gateway => (gateway.Index + gateways.Length - (first % gateways.Length)) % gateways.Length)
+            .Select(gateway => (gateway.Index, gateway.Admission))
+            .Where(host => host.Admission is not null)
+            .ToList();
+        if (
+            admitted.Count < Epoch.Witnesses
+            || admitted.Find(host => host.Admission!.HasLanes) is not (var index, { } gateway)
+        )
+        {
+            return null;
+        }
+
+        pending.Add(AskAsync(index, gateway.Connection, Request.Submit, delivery.SignedBy(gateway.Key), over));
+        foreach (var (other, voter) in admitted.Where(host => Epoch.Witnesses > 1 && host.Index != index))
+        {
+            pending.Add(AskAsync(other, voter!.Connection, Request.Vouch, delivery.Digest, over));
+        }
+
+        return index;
+    }
+
+    private async Task<Reply> AskAsync(
+        int host,
+        HostConnection connection,
+        Request request,
+        byte[] payload,
+        CancellationToken over
+    )
+    {
+        try
+        {
+            var answer = await connection.AskAsync(request, payload, over).ConfigureAwait(false);
+            if (answer.Status == AnswerStatus.Moved)
+            {
+                await owner.FollowAsync(connection, over).ConfigureAwait(false);
+            }
+
+            return new(host, request == Request.Vouch, answer);
+        }
+        catch (Exception e) when (FrameStream.IsLoss(e))
+        {
+            return new(host, request == Request.Vouch, new(AnswerStatus.Retry, default));
+        }
+    }
+
+    private async Task MaintainAsync(Gateway gateway)
+    {
+        for (var pause = 10; !Closing.IsCancellationRequested; pause = Math.Min(2 * pause, 500))
+        {
+            try
+            {
+                var address = owner.Directory.AddressOf(Epoch, gateway.Member);
+                using var connection = await HostConnection
+                    .OpenAsync(address, Epoch.Tag, Closing)
+                    .ConfigureAwait(false);
+                if (
+                    connection.Pin == gateway.Member.TlsPin
+                    && await GreetAsync(gateway, connection).ConfigureAwait(false) is { } admission
+                )
+                {
+                    (gateway.Admission, pause) = (admission, 5);
+                    changed.Pulse();
+                    await connection.Closed.WaitAsync(Closing).ConfigureAwait(false);
+                }
+                else
+                {
+                    await owner.FollowAsync(connection, Closing).ConfigureAwait(false);
+                }
+            }
+            catch (Exception e) when (FrameStream.IsLoss(e) || e is SettingException or FormatException)
+            {
+                // The host is down, or the credential is being replaced.
+            }
+
+            gateway.Admission = null;
+            changed.Pulse();
+            await Signal.PauseAsync(TimeSpan.FromMilliseconds(pause), Closing).ConfigureAwait(false);
+        }
+    }
+
+    private async Task<Admission?> GreetAsync(Gateway gateway, HostConnection connection)
+    {
+        var (credential, text) = (owner.ReadCredential(), MemberKeys.HelloText(Epoch, gateway.Member.Name));
+        var hello = ServiceJson.Write(
+            new Hello(
+                credential.Name,
+                IsMember: false,
+                [.. credential.Keys.Select(key => key.Sign(Purpose.Hello, text))]
+            )
+        );
+        var answer = await connection.AskAsync(Request.Hello, hello, Closing).ConfigureAwait(false);
+
+        // A host of an upgraded service may not yet have executed this caller's enrolment.
+        gateway.IsDenied = answer.Status == AnswerStatus.Denied && !Epoch.Configuration.HasClientLanes;
+        return
+            answer is { Status: AnswerStatus.Ok, Payload.Span: [var key, var hasLanes] } && key < credential.Keys.Count
+            ? new(connection, credential.Keys[key], hasLanes != 0)
+            : null;
+    }
+
+    private sealed record Admission(HostConnection Connection, SigningKey Key, bool HasLanes);
+
+    private sealed record Gateway(Member Member, int Index)
+    {
+        public volatile Admission? Admission;
+        public volatile bool IsDenied;
+    }
+
+    private readonly record struct Reply(int Host, bool IsVote, Answer Answer)
+    {
+        public bool IsFinal => !IsVote && Answer.Status is AnswerStatus.Ok or AnswerStatus.Expired;
+    }
+
+    /// <summary>The answers to one envelope, and the hosts that vouch for each.</summary>
+    private sealed class Tally(int witnesses)
+    {
+        private readonly List<(byte[] Digest, Reply Reply)> replies = [];
+
+        public Reply? Add(Reply reply)
+        {
+            if (witnesses == 1 || !(reply.IsFinal || reply is { IsVote: true, Answer.Status: AnswerStatus.Ok }))
+            {
+                return reply.IsFinal ? reply : null;
+            }
+
+            var digest = reply.IsVote ? reply.Answer.Payload.ToArray() : reply.Answer.Digest();
+            replies.Add((digest, reply));
+            var same = replies
+                .Where(other => other.Digest.AsSpan().SequenceEqual(digest))
+                .Select(other => other.Reply)
+                .ToList();
+            return
+                same.DistinctBy(other => other.Host).Count() >= witnesses
+                && same.FindIndex(other => other.IsFinal) is >= 0 and var whole
+                ? same[whole]
+                : null;
+        }
+    }
+}

@@ -1,0 +1,135 @@
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
+using Mommie.Replication.Hosting;
+using Mommie.Replication.Messages;
+using Mommie.Replication.Protocols;
+using Mommie.Runtime;
+using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Wire;
+
+namespace Mommie.Replication.Clients;
+
+/// <summary>Runs some of the protocol's clients in this process. Each has a write-ahead log, and one op in flight.</summary>
+internal sealed class LaneSet : IAsyncDisposable
+{
+    private readonly ServiceProtocol protocol;
+    private readonly ClientGateway gateway;
+    private readonly ILogger logger;
+    private readonly TaskCompletionSource started = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile bool isDisposed;
+    private int turn;
+
+    /// <param name="keys">Their service.</param>
+    /// <param name="names">The clients.</param>
+    /// <param name="logger">The log.</param>
+    /// <param name="open">Opens a client, given its application.</param>
+    /// <exception cref="SettingException">A client's directory is missing, damaged or in use.</exception>
+    public LaneSet(
+        ServiceDirectory keys,
+        IReadOnlyList<string> names,
+        ILogger logger,
+        Func<string, object, NodeSetup> open
+    )
+    {
+        (protocol, this.logger, Names) = (keys.Protocol, logger, names);
+        (gateway, Limits) = OpenGateway(open);
+        Batcher = CallBatcher.Over(
+            [.. names.Select(name => (Lane)(op => SubmitAsync(new(name), op)))],
+            CallBatcher.BatchBytes(Limits)
+        );
+    }
+
+    public IReadOnlyList<string> Names { get; }
+
+    /// <summary>Those in effect: the plan may override the options.</summary>
+    public HostLimits Limits { get; }
+
+    public CallBatcher Batcher { get; }
+
+    /// <inheritdoc cref="ClientGateway.Completion"/>
+    public Task Completion => gateway.Completion;
+
+    public bool HasFailed => !isDisposed && Completion.IsFaulted;
+
+    /// <summary>Completes when the clients have recovered their logs.</summary>
+    public async Task StartAsync()
+    {
+        try
+        {
+            await gateway.StartAsync().ConfigureAwait(false);
+            started.SetResult();
+        }
+        catch (Exception e)
+        {
+            started.SetException(e);
+            throw;
+        }
+    }
+
+    /// <summary>Has an op ordered as it is. The lanes take turns, which spreads large ops over their quotas.</summary>
+    public Task SubmitAsync(PagedValue op) =>
+        SubmitAsync(new(Names[(int)((uint)Interlocked.Increment(ref turn) % Names.Count)]), op);
+
+    /// <summary>Has one call ordered through a particular lane, which the replicas then take for its author.</summary>
+    /// <exception cref="OutcomeUnknownException">No answer came.</exception>
+    public Task<Answer> AskAsync(string lane, Call call, TimeSpan timeout, CancellationToken cancellation) =>
+        CallBatcher.Over([op => SubmitAsync(new(lane), op)], call.Size).SubmitAsync(call, timeout, cancellation);
+
+    public async Task<int> ConnectedReplicasAsync() =>
+        (await gateway.StatusAsync(new(Names[0])).ConfigureAwait(false)).Connected.Count;
+
+    public ValueTask DisposeAsync()
+    {
+        isDisposed = true;
+        return gateway.DisposeAsync();
+    }
+
+    private (ClientGateway Gateway, HostLimits Limits) OpenGateway(Func<string, object, NodeSetup> open)
+    {
+        var setups = new List<NodeSetup>();
+        try
+        {
+            foreach (var name in Names)
+            {
+                var setup = open(name, protocol.Application(null, new DivergenceDetector(name, logger)));
+
+                // Clients dial replicas and never listen. They all see the same replicas come and go, so one reports it.
+                var principals = setup.Plan.Principals.Select(p => p.Name == name ? p with { Address = null } : p);
+                setups.Add(
+                    setup with
+                    {
+                        Plan = setup.Plan with { Principals = [.. principals] },
+                        Logger = setups.Count == 0 ? logger : NullLogger.Instance,
+                    }
+                );
+            }
+
+            return (new(setups), setups[0].Limits);
+        }
+        catch
+        {
+            setups.ForEach(setup => setup.Release());
+            throw;
+        }
+    }
+
+    private async Task<PagedValue> SubmitAsync(Principal client, PagedValue op)
+    {
+        try
+        {
+            await started.Task.ConfigureAwait(false);
+            ObjectDisposedException.ThrowIf(isDisposed, this);
+            var done = await gateway.CallAsync(client, protocol.Submit(op)).ConfigureAwait(false);
+            var (answered, result) = protocol.Done(done);
+            return answered.Equals(op)
+                ? result
+                : throw new NodeStoppedException($"{client} got another batch's answer");
+        }
+        catch (Exception e) when (!isDisposed)
+        {
+            ReplicationLog.ClientStopped(logger, client.Name, e);
+            throw;
+        }
+    }
+}

@@ -1,0 +1,288 @@
+using System.Diagnostics.Metrics;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Messages;
+using Mommie.Replication.Network;
+using Mommie.Replication.Sessions;
+using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Hosting.Monitoring;
+using Mommie.Runtime.Nodes;
+
+namespace Mommie.Replication.Clients;
+
+/// <summary>Calls a service of format 3 in sessions, and follows it from epoch to epoch. It stores nothing that it needs.</summary>
+internal sealed class SessionClient : IDisposable
+{
+    private const int SessionCount = 4;
+
+    // After a longer pause, an empty envelope first fetches a recent Envelope.Since.
+    private const long FreshMilliseconds = 5000;
+
+    private static readonly TimeSpan LanePause = TimeSpan.FromMilliseconds(20);
+
+    private readonly LaneSet? lanes;
+    private readonly ReadinessProbe probe;
+    private readonly Meter meter = new(MommieMonitoring.MeterName);
+    private readonly Lock gate = new();
+    private volatile Chain chain;
+    private volatile EpochRoute route;
+    private volatile Credential credential;
+    private volatile bool isDisposed;
+    private (long Executed, long ClockLead, long At) latest = (0, 0, long.MinValue / 2);
+
+    /// <param name="directory">The credential.</param>
+    /// <param name="chain">The chain so far.</param>
+    /// <param name="lanes">The protocol's clients of this process, which it needs in the first epoch of an upgraded service.</param>
+    /// <param name="preferred">The replica whose host is tried first.</param>
+    /// <param name="limits">The limits.</param>
+    public SessionClient(CallerDirectory directory, Chain chain, LaneSet? lanes, string? preferred, HostLimits limits)
+    {
+        (Directory, this.chain, this.lanes, credential) = (directory, chain, lanes, directory.ReadCredential());
+        var first = chain.Head.Members.ToList().FindIndex(member => member.Name == preferred) is >= 0 and var own
+            ? own
+            : Random.Shared.Next(1 << 20);
+        var sessions = Enumerable.Range(0, SessionCount).Select(i => new Session { Host = first + i });
+        Batcher = new(
+            [.. sessions.Select(session => (BatchLane)((batch, isAbandoned) => RunAsync(session, batch, isAbandoned)))],
+            CallBatcher.BatchBytes(limits)
+        );
+        lock (gate)
+        {
+            route = new(this, chain.Head);
+        }
+
+        probe = new(directory.Location, Readiness);
+        KeyValuePair<string, object?> caller = new("caller", directory.Name);
+        meter.CreateObservableGauge(
+            "mommie.client.connected",
+            () => new Measurement<long>(Connected, caller),
+            null,
+            "Hosts that have admitted the caller"
+        );
+        meter.CreateObservableGauge(
+            "mommie.client.epoch",
+            () => new Measurement<long>(Chain.Links.Count, caller),
+            null,
+            "Number of the epoch that it calls"
+        );
+    }
+
+    public CallerDirectory Directory { get; }
+
+    public CallBatcher Batcher { get; }
+
+    public Chain Chain => chain;
+
+    /// <summary>Whether envelopes still go through this process's own lanes.</summary>
+    public bool UsesLanes => chain.Head.Configuration.HasClientLanes;
+
+    public int Connected => route.Connections.Count();
+
+    /// <summary>Pulsed when the chain has grown.</summary>
+    public Signal Moved { get; } = new();
+
+    /// <summary>Rereads the credential, whose key may have been rotated. A directory that has gone leaves it as it was.</summary>
+    public Credential ReadCredential() => credential = Credential.Load(Directory.Location) ?? credential;
+
+    public Task FollowAsync(HostConnection connection, CancellationToken cancellation) =>
+        connection.FollowAsync(() => chain.Links.Count, Extend, cancellation);
+
+    /// <summary>Verifies links, and moves to the last of them.</summary>
+    public void Extend(IReadOnlyList<ChainLink> links)
+    {
+        EpochRoute old;
+        lock (gate)
+        {
+            var longer = chain.Extend(links);
+            if (isDisposed || ReferenceEquals(longer, chain))
+            {
+                return;
+            }
+
+            (chain, old) = (longer, route);
+            route = new(this, longer.Head);
+        }
+
+        old.Dispose();
+        Moved.Pulse();
+    }
+
+    /// <summary>Has an upgraded service's first epoch order a certificate, since its hosts have no lanes.</summary>
+    public Task PresentAsync(Certificate certificate, CancellationToken cancellation) =>
+        lanes!.Batcher.SubmitAsync(
+            new(CallKind.Certificate, ServiceJson.Write(certificate)),
+            HostConnection.AnswerTime,
+            cancellation
+        );
+
+    public void Dispose()
+    {
+        lock (gate)
+        {
+            isDisposed = true;
+        }
+
+        route.Dispose();
+        probe.Dispose();
+        meter.Dispose();
+    }
+
+    private static AnswerBatch ForAll(CallBatch batch, AnswerStatus status) =>
+        new(default, [.. batch.Calls.Select(_ => new Answer(status, default))]);
+
+    private NodeHealth? Readiness()
+    {
+        var (connected, members) = (Connected, chain.Head.Members.Count);
+        return UsesLanes ? null
+            : route.IsDenied ? new($"the service does not accept the credential of {Directory.Name}", [])
+            : 2 * connected <= members
+                ? new($"{Directory.Name} has no majority: it reaches {connected} of {members} replicas", [])
+            : new(null, connected < members ? [$"{Directory.Name} reaches {connected} of {members} replicas"] : []);
+    }
+
+    private async Task<AnswerBatch> RunAsync(Session session, CallBatch batch, Func<bool> isAbandoned)
+    {
+        if (Environment.TickCount64 - Latest().At > FreshMilliseconds)
+        {
+            var (refresh, _) = await DeliverAsync(session, [], isAbandoned).ConfigureAwait(false);
+            if (refresh?.Status != AnswerStatus.Ok)
+            {
+                return refresh is null ? new(default, []) : ForAll(batch, AnswerStatus.Denied);
+            }
+        }
+
+        var offset = ServiceClock.Local + Latest().ClockLead - Environment.TickCount64;
+        var calls = batch.Calls.Select(call =>
+            call.Deadline == long.MaxValue ? call : call with { Deadline = call.Deadline + offset }
+        );
+        var (answer, wasSent) = await DeliverAsync(session, [.. calls], isAbandoned).ConfigureAwait(false);
+        return answer switch
+        {
+            null => new(default, []),
+            { Status: AnswerStatus.Ok, Payload: var receipt } => new(default, Receipt.Decode(receipt).Answers),
+            { Status: AnswerStatus.Denied } when !wasSent => ForAll(batch, AnswerStatus.Denied),
+            _ => ForAll(batch, AnswerStatus.Expired),
+        };
+    }
+
+    private (long Executed, long ClockLead, long At) Latest()
+    {
+        lock (gate)
+        {
+            return latest;
+        }
+    }
+
+    private async Task<(Answer? Answer, bool WasSent)> DeliverAsync(
+        Session session,
+        IReadOnlyList<Call> calls,
+        Func<bool> isAbandoned
+    )
+    {
+        var envelope = new Envelope(credential.Name, session.Id, ++session.Sequence, Latest().Executed, calls);
+        var delivery = new Delivery(envelope, session.Host, isAbandoned);
+        Answer? answer = null;
+        while (answer is null && !isAbandoned())
+        {
+            ObjectDisposedException.ThrowIf(isDisposed, this);
+            var current = route;
+            answer = await (
+                current.Epoch.Configuration.HasClientLanes
+                    ? OrderAsync(current, delivery)
+                    : current.SubmitAsync(delivery)
+            ).ConfigureAwait(false);
+        }
+
+        if (answer is { Status: AnswerStatus.Ok, Payload: var payload })
+        {
+            var cursor = new ByteCursor(payload);
+            var (executed, time) = (cursor.ReadInt64(), cursor.ReadInt64());
+            lock (gate)
+            {
+                latest = (
+                    Math.Max(latest.Executed, executed),
+                    Math.Max(0, time - ServiceClock.Local),
+                    Environment.TickCount64
+                );
+            }
+        }
+
+        session.Host = delivery.Host;
+        return (answer, delivery.WasSent);
+    }
+
+    // The protocol itself vouches for what a lane is answered.
+    private async Task<Answer?> OrderAsync(EpochRoute current, Delivery delivery)
+    {
+        try
+        {
+            var key = credential.KeyFor(current.Epoch.Configuration.Operator.Key) ?? credential.Keys[0];
+            var envelope = delivery.SignedBy(key).ToArray();
+            Envelope.Stamp(envelope);
+            var own =
+                lanes
+                ?? throw new SettingException(
+                    $"{Directory.Location} lacks the keys of the protocol's client {Directory.Name}"
+                );
+            var answer = await own
+                .Batcher.SubmitAsync(new(CallKind.Session, envelope), HostConnection.AnswerTime, current.Closing)
+                .ConfigureAwait(false);
+            if (answer.Status is not (AnswerStatus.Retry or AnswerStatus.Moved))
+            {
+                return answer;
+            }
+
+            await Task.WhenAny(NudgeAsync(current), Task.Delay(10 * LanePause)).ConfigureAwait(false);
+            await Signal.PauseAsync(LanePause, current.Closing).ConfigureAwait(false);
+        }
+        catch (Exception e)
+            when (e is OutcomeUnknownException { InnerException: null } || current.Closing.IsCancellationRequested)
+        {
+            // It is sent again, perhaps to the next epoch.
+        }
+
+        return null;
+    }
+
+    // Ends a freeze whose operator has gone, and learns of a seal.
+    private async Task NudgeAsync(EpochRoute current)
+    {
+        var statuses = await Task.WhenAll(current.Epoch.Members.Select(StatusAsync)).ConfigureAwait(false);
+        foreach (
+            var stalled in Certificate.Collect(
+                statuses.SelectMany(facts => facts),
+                current.Epoch,
+                fact => fact.Kind == FactKind.Stalled
+            )
+        )
+        {
+            await PresentAsync(stalled, current.Closing).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        async Task<IReadOnlyList<Certificate>> StatusAsync(Member member)
+        {
+            try
+            {
+                using var connection = await HostConnection
+                    .OpenAsync(Directory.AddressOf(current.Epoch, member), FrontDoor.Standby, current.Closing)
+                    .ConfigureAwait(false);
+                await FollowAsync(connection, current.Closing).ConfigureAwait(false);
+                return PeerWatch
+                    .Read(await connection.AskAsync(Request.Watch, default, current.Closing).ConfigureAwait(false))
+                    .Facts;
+            }
+            catch (Exception e) when (FrameStream.IsLoss(e))
+            {
+                return [];
+            }
+        }
+    }
+
+    private sealed class Session
+    {
+        public Guid Id { get; } = Guid.NewGuid();
+
+        public long Sequence { get; set; }
+
+        public int Host { get; set; }
+    }
+}

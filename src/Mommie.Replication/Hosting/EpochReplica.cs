@@ -1,0 +1,187 @@
+using System.Collections.Concurrent;
+using Mommie.Replication.Clients;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Handovers;
+using Mommie.Replication.Messages;
+using Mommie.Replication.Network;
+using Mommie.Replication.Replicas;
+using Mommie.Replication.Sessions;
+using Mommie.Runtime.Hosting;
+
+namespace Mommie.Replication.Hosting;
+
+/// <summary>A host's part in one epoch: its replica's node, and the lanes through which it has calls ordered.</summary>
+internal sealed class EpochReplica : IAsyncDisposable
+{
+    private const long TickMilliseconds = 1000;
+    private const int FirstThrottledRound = 3;
+
+    private static readonly TimeSpan FreezeTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan CopyTime = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan ThrottleTime = TimeSpan.FromSeconds(5);
+
+    private readonly CancellationTokenSource stopping = new();
+    private readonly string name;
+    private (EpochRecord? Record, bool IsStalled, IReadOnlyList<Certificate> Facts) signed = (null, false, []);
+    private MemberKeys? keys;
+    private long ticked;
+
+    /// <exception cref="Runtime.Nodes.SettingException">The directory or the state machine cannot be used.</exception>
+    public EpochReplica(ReplicaHost host, EpochSlot slot, FrontDoor door)
+    {
+        (Slot, name, View) = (slot, host.Name, new(host.Wake.Pulse));
+        Pinned = new(View);
+        var (application, directory) = (host.Application, ServiceDirectory.Read(slot.Location));
+        var initial = HostDirectory.InitialRecord(directory, host.Chain);
+        var tag = slot.Proposal?.Epoch.Tag;
+        NodeSetup Placed(NodeSetup setup) =>
+            setup with
+            {
+                Route = tag is null ? null : FrontDoor.RouteOf(tag),
+                IsProbed = () =>
+                    (Epoch?.Number ?? 0) == host.Number && (Epoch is null || host.Chain?.Contains(Epoch) != false),
+            };
+
+        var setup = ReplicaSetup.Open(
+            directory,
+            name,
+            application.Create,
+            initial,
+            View,
+            application.Options,
+            application.Logger
+        );
+        setup = application.Complete(Placed(setup)).WithContent() with { Acceptor = door.EntranceOf(tag ?? "") };
+        setup.Content?.SharePages(id => host.FindPinned(id, except: this)?.Page);
+        MaxEnvelopeBytes = setup.Limits.CallBytes;
+        try
+        {
+            if (initial?.Own.Configuration.Find(name)?.Lanes is { Count: > 0 } lanes)
+            {
+                Lanes = new(
+                    directory,
+                    lanes,
+                    application.Logger,
+                    (lane, externs) => Placed(directory.OpenLane(lane, externs, application.Options))
+                );
+                View.Answers.Added = TickIfDue;
+            }
+
+            Node = new(setup);
+        }
+        catch
+        {
+            Lanes?.DisposeAsync().AsTask().GetAwaiter().GetResult();
+            setup.Release();
+            throw;
+        }
+    }
+
+    public EpochSlot Slot { get; }
+
+    public Proposal? Proposal => Slot.Proposal;
+
+    /// <summary>Null before format 3.</summary>
+    public Epoch? Epoch => View.Current?.Record.Own;
+
+    public ReplicaView View { get; }
+
+    public PinnedIndex Pinned { get; }
+
+    public NodeHost Node { get; }
+
+    /// <summary>Null if the host has none in this epoch.</summary>
+    public LaneSet? Lanes { get; }
+
+    public MemberKeys? Keys => keys ??= MemberKeys.Load(Slot.Location);
+
+    public int MaxEnvelopeBytes { get; }
+
+    /// <summary>The old hosts that have failed to supply a chunk, which are asked last.</summary>
+    public ConcurrentDictionary<string, bool> FailedSources { get; } = new();
+
+    public CancellationToken Stopping => stopping.Token;
+
+    /// <summary>Whether the node, or every lane, had to stop.</summary>
+    public bool HasFailed => Node.Completion.IsFaulted || Lanes?.HasFailed == true;
+
+    public Task StartAsync() => Task.WhenAll(Node.StartAsync(), Lanes?.StartAsync() ?? Task.CompletedTask);
+
+    /// <summary>What the replica vouches for now. One thread at a time may ask.</summary>
+    public IReadOnlyList<Certificate> Facts()
+    {
+        var record = View.Current?.Record;
+        var patience = record is { Phase: Phase.Frozen, Departure.Thaws: var thaws }
+            ? FreezeTime * (1 << thaws)
+            : CopyTime;
+        var isStalled = record?.Departure is not null && View.StepAge > patience;
+        if (
+            record is not null
+            && Keys is { } own
+            && (!ReferenceEquals(record, signed.Record) || isStalled != signed.IsStalled)
+        )
+        {
+            var facts = record
+                .Facts(isStalled)
+                .Select(fact => new Certificate(fact, [new(name, own.Signing.Sign(Purpose.Fact, fact.Encode()))]));
+            signed = (record, isStalled, [.. facts]);
+        }
+
+        return signed.Facts;
+    }
+
+    /// <summary>Has a caller's envelope ordered. Writers are slowed if the copy for a successor does not catch up with them.</summary>
+    public async Task<Answer> SubmitAsync(byte[] envelope, CancellationToken cancellation)
+    {
+        if (
+            View.Current?.Record.Departure?.Rounds - FirstThrottledRound is >= 0 and var excess
+            && View.StepAge < ThrottleTime
+        )
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(5 << Math.Min(excess, 6)), cancellation).ConfigureAwait(false);
+        }
+
+        if (envelope.Length < sizeof(long))
+        {
+            return new(AnswerStatus.Denied, default);
+        }
+
+        Envelope.Stamp(envelope);
+        Volatile.Write(ref ticked, Environment.TickCount64);
+        return await OrderAsync(new(CallKind.Session, envelope), cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>The answer is <see cref="AnswerStatus.Retry"/> if none comes in time.</summary>
+    public async Task<Answer> OrderAsync(Call call, CancellationToken cancellation)
+    {
+        try
+        {
+            return Lanes is null
+                ? new(AnswerStatus.Retry, default)
+                : await Lanes
+                    .Batcher.SubmitAsync(call, HostConnection.AnswerTime / 2, cancellation)
+                    .ConfigureAwait(false);
+        }
+        catch (OutcomeUnknownException)
+        {
+            return new(AnswerStatus.Retry, default);
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await stopping.CancelAsync().ConfigureAwait(false);
+        await Task.WhenAll(Node.DisposeAsync().AsTask(), Lanes?.DisposeAsync().AsTask() ?? Task.CompletedTask)
+            .ConfigureAwait(false);
+    }
+
+    // Under PBFT the time advances only with t + 1 hosts' clocks, so those through which nobody calls report theirs too.
+    private void TickIfDue()
+    {
+        if (Environment.TickCount64 - Volatile.Read(ref ticked) > TickMilliseconds)
+        {
+            Volatile.Write(ref ticked, Environment.TickCount64);
+            _ = Task.Run(() => OrderAsync(Call.Of(CallKind.Tick, ServiceClock.Local), Stopping));
+        }
+    }
+}

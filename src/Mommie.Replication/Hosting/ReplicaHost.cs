@@ -1,0 +1,425 @@
+using System.Collections.Immutable;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Handovers;
+using Mommie.Replication.Messages;
+using Mommie.Replication.Network;
+using Mommie.Replication.Protocols;
+using Mommie.Replication.Replicas;
+using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Hosting.Chunks;
+using Mommie.Runtime.Hosting.Monitoring;
+using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Nodes;
+
+namespace Mommie.Replication.Hosting;
+
+/// <summary>What a .NET host supplies to the replicas of every epoch.</summary>
+/// <param name="Create">Constructs a state machine.</param>
+/// <param name="Options">The options.</param>
+/// <param name="Logger">The library's log.</param>
+/// <param name="Complete">Adds the host's services to a node.</param>
+/// <param name="Stop">Ends the .NET host.</param>
+internal sealed record HostedApplication(
+    Func<ICommandExecutor> Create,
+    ReplicationOptions Options,
+    ILogger Logger,
+    Func<NodeSetup, NodeSetup> Complete,
+    Action Stop
+);
+
+/// <summary>Runs one replica through all its epochs, behind one port. During a handover it runs two.</summary>
+internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
+{
+    private readonly HostDirectory directory;
+    private readonly FrontDoor door;
+    private readonly HostServer server;
+    private readonly ReadinessProbe probe;
+    private readonly Lazy<MemberKeys> anonymous = new(() => new(MemberSecrets.Create()));
+    private readonly CancellationTokenSource stopping = new();
+    private readonly SemaphoreSlim installing = new(1);
+    private readonly Lock gate = new();
+    private volatile Chain? chain;
+    private volatile byte[] status = ServiceJson.Write(new HostStatus(0, [], []));
+    private ImmutableList<EpochSlot> slots;
+    private ImmutableList<EpochReplica> replicas = [];
+    private (byte[]? Blueprint, IReadOnlyDictionary<string, string> Addresses) firstAddresses;
+    private Epoch? current;
+    private Task moving = Task.CompletedTask;
+    private Task? disposed;
+
+    /// <exception cref="SettingException">The directory or the state machine cannot be used.</exception>
+    public ReplicaHost(HostDirectory directory, HostedApplication application)
+    {
+        (this.directory, Application, chain) = (directory, application, Chain.Load(directory.Location));
+        server = new(this, application.Options.Limits);
+        door = new(application.Options.Limits, server.Accept, () => chain is not null);
+        slots = [.. directory.Slots()];
+        var first =
+            slots is [{ Proposal: null }, ..] || directory.Address is null
+                ? ServiceDirectory.Read(directory.Location)
+                : null;
+        firstAddresses = (null, first?.Addresses ?? []);
+        Address =
+            first?.Addresses.GetValueOrDefault(Name)
+            ?? directory.Address
+            ?? throw new SettingException($"the plan has no address for {Name}");
+        try
+        {
+            slots.ForEach(Open);
+        }
+        catch
+        {
+            replicas.ForEach(replica => replica.DisposeAsync().AsTask().GetAwaiter().GetResult());
+            throw;
+        }
+
+        probe = new(
+            directory.Location,
+            () => Current is null ? new($"{Name} is not a member of the service", []) : null
+        );
+    }
+
+    public string Name => directory.Name;
+
+    public string Address { get; }
+
+    public HostedApplication Application { get; }
+
+    /// <summary>Null before format 3.</summary>
+    public Chain? Chain => chain;
+
+    /// <summary>The number of the latest epoch that is known to have been chosen.</summary>
+    public int Number => chain?.Links.Count ?? 0;
+
+    public IReadOnlyList<EpochSlot> Slots => slots;
+
+    public IReadOnlyList<EpochReplica> Replicas => replicas;
+
+    /// <summary>The replica of the latest chosen epoch that has one here.</summary>
+    public EpochReplica? Current => replicas.FindLast(replica => IsChosen(replica.Slot));
+
+    /// <summary>The encoded <see cref="HostStatus"/>.</summary>
+    public byte[] Status => status;
+
+    /// <summary>Pulsed when the mover may have something to do.</summary>
+    public Signal Wake { get; } = new();
+
+    /// <summary>Pulsed when a request that is being held may be answerable.</summary>
+    public Signal Changed { get; } = new();
+
+    public async Task StartAsync(CancellationToken cancellationToken)
+    {
+        // The port is also the lock of a directory that has no node yet.
+        door.Open(Address);
+        directory.Recover();
+        await Task.WhenAll(replicas.Select(StartAsync)).WaitAsync(cancellationToken).ConfigureAwait(false);
+        if (Current is null)
+        {
+            ReplicationLog.Standby(Application.Logger, Name, Address);
+        }
+
+        moving = Task.Run(MoveAsync, CancellationToken.None);
+    }
+
+    public Task StopAsync(CancellationToken cancellationToken) => DisposeAsync().AsTask();
+
+    public ValueTask DisposeAsync() => new(disposed ??= StopAsync());
+
+    public MemberKeys StandbyKeys() => directory.StandbyKeys ?? anonymous.Value;
+
+    /// <summary>A chunk that a replica of this host has pinned for its successor.</summary>
+    public TreeNode? FindPinned(TreeId id) => FindPinned(id, except: null);
+
+    public TreeNode? FindPinned(TreeId id, EpochReplica? except)
+    {
+        foreach (var replica in replicas)
+        {
+            if (replica != except && replica.View.Current?.Pinned is not null && replica.Pinned.Find(id) is { } chunk)
+            {
+                return chunk;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>The first epoch's addresses are not fixed: <c>mommie keys --update</c> may have changed them.</summary>
+    public string AddressOf(Epoch epoch, Member member)
+    {
+        if (epoch.Number > 0)
+        {
+            return member.Address;
+        }
+
+        lock (gate)
+        {
+            var proposal = replicas
+                .Select(r => r.Proposal ?? r.View.Current?.Record.Departure?.Proposal)
+                .LastOrDefault(p => p?.Epoch.Number == 1);
+            if (proposal is not null && !ReferenceEquals(proposal.Blueprint, firstAddresses.Blueprint))
+            {
+                firstAddresses = (proposal.Blueprint, proposal.ReadBlueprint().PredecessorAddresses);
+            }
+
+            return firstAddresses.Addresses.GetValueOrDefault(member.Name, member.Address);
+        }
+    }
+
+    /// <summary>Verifies links, and stores those that are new.</summary>
+    public void Extend(IEnumerable<ChainLink> links)
+    {
+        lock (gate)
+        {
+            if (chain?.Extend(links) is not { } longer || ReferenceEquals(longer, chain))
+            {
+                return;
+            }
+
+            longer.Save(directory.Location);
+            chain = longer;
+        }
+
+        Changed.Pulse();
+        Wake.Pulse();
+    }
+
+    /// <summary>Brings the chain and the status up to date with the replicas, and returns their facts. Only the mover calls it.</summary>
+    public IReadOnlyList<Certificate> Publish()
+    {
+        if (chain is null && replicas.FirstOrDefault()?.Epoch is { } adopted)
+        {
+            var first = new Chain(adopted, []);
+            first.Save(directory.Location);
+            chain = first;
+        }
+
+        var facts = replicas.SelectMany(replica => replica.Facts()).ToList();
+
+        // This follows the facts, so that an epoch is said to have opened only by a host that has stored its link.
+        Extend(
+            replicas
+                .Select(r => r.View.Current?.Record)
+                .Where(r => r?.Origin is not null)
+                .Select(r => new ChainLink(r!.Own, r.Origin!))
+        );
+        status = ServiceJson.Write(
+            new HostStatus(Number, [.. slots.Select(slot => slot.Proposal?.Epoch.Id).OfType<string>()], facts)
+        );
+        Changed.Pulse();
+        NoteCurrent();
+        return facts;
+    }
+
+    /// <summary>Makes keys for the next epoch at the operator's request.</summary>
+    /// <exception cref="InvalidDataException">The request is not the operator's, or is out of date.</exception>
+    /// <exception cref="SettingException">This host cannot run the plan.</exception>
+    public Card MakeCard(Signed signed)
+    {
+        if (
+            chain?.Head is not { } head
+            || !SigningKey.Verify(head.Configuration.Operator.Key, Purpose.CardRequest, signed.Text, signed.Signature)
+            || ServiceJson.Read<CardRequest>(signed.Text) is var request
+                && (request.Predecessor, request.Name) != (head.Id, Name)
+        )
+        {
+            throw new InvalidDataException(
+                $"the request is not from the operator of the service and epoch that {Name} knows"
+            );
+        }
+
+        var plan = Blueprint.PlanOf(request.Plan);
+        _ = ServiceProtocol.Of(plan);
+        var secrets = CardSecrets.Obstacle(plan) is { } obstacle
+            ? throw new SettingException(obstacle)
+            : CardSecrets.Create(plan, Name, request.Lanes);
+        lock (gate)
+        {
+            return directory.SaveCard(secrets);
+        }
+    }
+
+    /// <summary>Makes the keys that an older service's replica needs for format 3.</summary>
+    public Enlistment Enlist(EnlistRequest request)
+    {
+        lock (gate)
+        {
+            return chain is null
+                ? Enlistments.Create(directory, request)
+                : throw new InvalidDataException("the service has format 3 already");
+        }
+    }
+
+    /// <summary>Starts this host's replica of an epoch that the operator has signed, if it has a card for it.</summary>
+    public async Task<Answer> IntroduceAsync(Introduction introduction)
+    {
+        Extend(introduction.Links);
+        await installing.WaitAsync(stopping.Token).ConfigureAwait(false);
+        try
+        {
+            if (introduction.Proposal is { } proposal && IsNew(proposal) && directory.Install(proposal) is { } slot)
+            {
+                directory.SaveAddress(Address);
+                ImmutableInterlocked.Update(ref slots, list => list.Add(slot));
+                ReplicationLog.Staging(Application.Logger, Name, proposal.Epoch.Number, proposal.Epoch.Tag);
+                Open(slot);
+                await Task.WhenAll(replicas.Where(replica => replica.Slot == slot).Select(StartAsync))
+                    .ConfigureAwait(false);
+                Wake.Pulse();
+            }
+
+            return Answer.Ok();
+        }
+        finally
+        {
+            installing.Release();
+        }
+    }
+
+    /// <summary>Stops an epoch's nodes, and erases its keys and data.</summary>
+    public async Task RetireAsync(EpochSlot slot)
+    {
+        await installing.WaitAsync(stopping.Token).ConfigureAwait(false);
+        try
+        {
+            if (replicas.Find(r => r.Slot == slot) is { } replica)
+            {
+                ImmutableInterlocked.Update(ref replicas, list => list.Remove(replica));
+                replica.Node.SkipFinalSnapshot();
+                await replica.DisposeAsync().ConfigureAwait(false);
+            }
+
+            directory.SaveAddress(Address);
+            directory.Erase(slot);
+            ImmutableInterlocked.Update(ref slots, list => list.Remove(slot));
+            Report(slot);
+            Wake.Pulse();
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            ReplicationLog.HandoverFailed(Application.Logger, Name, e.Message);
+        }
+        finally
+        {
+            installing.Release();
+        }
+    }
+
+    private bool IsChosen(EpochSlot slot) => slot.Proposal is null || chain?.Contains(slot.Proposal.Epoch) == true;
+
+    private bool IsNew(Proposal proposal) =>
+        chain is { } known
+        && proposal.Epoch.Number > 0
+        && (
+            known.Head.Id == proposal.Epoch.Id
+                ? proposal.Follows(known.At(known.Links.Count - 1))
+                : proposal.Follows(known.Head)
+        )
+        && slots.TrueForAll(slot => slot.Proposal?.Epoch.Id != proposal.Epoch.Id);
+
+    // An epoch that has not been chosen must not take the host down with it.
+    private void Open(EpochSlot slot)
+    {
+        try
+        {
+            var replica = new EpochReplica(this, slot, door);
+            ImmutableInterlocked.Update(ref replicas, list => list.Add(replica));
+        }
+        catch (Exception e) when (!IsChosen(slot))
+        {
+            ReplicationLog.HandoverFailed(Application.Logger, Name, e.Message);
+        }
+    }
+
+    private async Task StartAsync(EpochReplica replica)
+    {
+        try
+        {
+            await replica.StartAsync().ConfigureAwait(false);
+            _ = replica.Node.Completion.ContinueWith(_ => Wake.Pulse(), TaskScheduler.Default);
+        }
+        catch (Exception e) when (!IsChosen(replica.Slot))
+        {
+            ReplicationLog.HandoverFailed(Application.Logger, Name, e.Message);
+            ImmutableInterlocked.Update(ref replicas, list => list.Remove(replica));
+            await replica.DisposeAsync().ConfigureAwait(false);
+        }
+    }
+
+    private void NoteCurrent()
+    {
+        if (slots.FindLast(IsChosen) is not { } slot || (slot.Proposal?.Epoch.Number ?? 0) < Number)
+        {
+            return;
+        }
+
+        if (slot.Proposal?.Epoch is { } epoch && epoch != current)
+        {
+            lock (gate)
+            {
+                directory.MakeCurrent(epoch);
+            }
+
+            ReplicationLog.HandedOver(Application.Logger, Name, epoch.Number, epoch.Tag);
+            current = epoch;
+        }
+
+        // While an epoch is being installed, it has a slot and no replica yet.
+        if (replicas.Find(replica => replica.Slot == slot)?.HasFailed ?? installing.CurrentCount > 0)
+        {
+            Fail();
+        }
+    }
+
+    private void Fail()
+    {
+        if (!stopping.IsCancellationRequested)
+        {
+            Environment.ExitCode = NodeService.StoppedExitCode;
+            Application.Stop();
+        }
+    }
+
+    private void Report(EpochSlot erased)
+    {
+        if (Path.Combine(erased.Location, KeyFiles.Secrets) is var secrets && Directory.Exists(secrets))
+        {
+            ReplicationLog.HandoverFailed(
+                Application.Logger,
+                Name,
+                $"{secrets} cannot be deleted: destroy these keys, and every copy of them"
+            );
+        }
+
+        if (slots.IsEmpty && IsChosen(erased))
+        {
+            ReplicationLog.Removed(Application.Logger, Name);
+        }
+    }
+
+    private async Task MoveAsync()
+    {
+        using var mover = new Mover(this, Application.Logger);
+        try
+        {
+            await mover.RunAsync(stopping.Token).ConfigureAwait(false);
+        }
+        catch (Exception e)
+        {
+            ReplicationLog.MoverStopped(Application.Logger, Name, e);
+            Fail();
+        }
+    }
+
+    private async Task StopAsync()
+    {
+        await stopping.CancelAsync().ConfigureAwait(false);
+        door.Dispose();
+        server.Dispose();
+        probe.Dispose();
+        await moving.ConfigureAwait(false);
+        await installing.WaitAsync().ConfigureAwait(false);
+        await Task.WhenAll(replicas.Select(replica => replica.DisposeAsync().AsTask())).ConfigureAwait(false);
+    }
+}

@@ -1,0 +1,72 @@
+using System.Buffers.Binary;
+using System.Net.Sockets;
+using System.Security.Authentication;
+
+namespace Mommie.Replication.Network;
+
+/// <summary>A request or its answer.</summary>
+internal readonly record struct Frame(int Id, byte Code, byte[] Payload);
+
+/// <summary>Frames over a stream: the payload's length, an id, a code and the payload. One reader, and any number of writers.</summary>
+internal sealed class FrameStream(Stream stream) : IDisposable
+{
+    private const int HeaderBytes = (2 * sizeof(int)) + 1;
+
+    private readonly byte[] header = new byte[HeaderBytes];
+    private readonly SemaphoreSlim writing = new(1);
+
+    /// <summary>Whether an exception means only that a connection failed, or that its other end misbehaved.</summary>
+    public static bool IsLoss(Exception e) =>
+        e
+            is IOException
+                or SocketException
+                or AuthenticationException
+                or InvalidDataException
+                or ObjectDisposedException
+                or TimeoutException
+                or OperationCanceledException
+                or NotSupportedException;
+
+    public static void Configure(Socket socket)
+    {
+        socket.NoDelay = true;
+        socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
+        socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, 10);
+        socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, 2);
+    }
+
+    /// <param name="limit">The largest payload; asked once the header has arrived.</param>
+    /// <param name="cancellation">Ends the stream's use.</param>
+    public async Task<Frame> ReadAsync(Func<int> limit, CancellationToken cancellation)
+    {
+        await stream.ReadExactlyAsync(header, cancellation).ConfigureAwait(false);
+        var length = BinaryPrimitives.ReadInt32LittleEndian(header);
+        var payload =
+            length >= 0 && length <= limit()
+                ? GC.AllocateUninitializedArray<byte>(length)
+                : throw new InvalidDataException($"a message takes {length} bytes, and the limit is {limit()}");
+        await stream.ReadExactlyAsync(payload, cancellation).ConfigureAwait(false);
+        return new(BinaryPrimitives.ReadInt32LittleEndian(header.AsSpan(sizeof(int))), header[^1], payload);
+    }
+
+    /// <summary>Copies the payload before it returns. Cancellation never leaves a part of a frame.</summary>
+    public async Task WriteAsync(int id, byte code, ReadOnlyMemory<byte> payload, CancellationToken cancellation)
+    {
+        var frame = GC.AllocateUninitializedArray<byte>(HeaderBytes + payload.Length);
+        BinaryPrimitives.WriteInt32LittleEndian(frame, payload.Length);
+        BinaryPrimitives.WriteInt32LittleEndian(frame.AsSpan(sizeof(int)), id);
+        frame[HeaderBytes - 1] = code;
+        payload.CopyTo(frame.AsMemory(HeaderBytes));
+        await writing.WaitAsync(cancellation).ConfigureAwait(false);
+        try
+        {
+            await stream.WriteAsync(frame, CancellationToken.None).ConfigureAwait(false);
+        }
+        finally
+        {
+            writing.Release();
+        }
+    }
+
+    public void Dispose() => stream.Dispose();
+}

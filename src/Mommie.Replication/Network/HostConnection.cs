@@ -1,0 +1,191 @@
+using System.Collections.Concurrent;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Messages;
+using Mommie.Runtime.Hosting.Connections;
+using Mommie.Runtime.Modules.Keys;
+
+namespace Mommie.Replication.Network;
+
+/// <summary>A TLS connection to a replica's host, with any number of requests in flight.</summary>
+internal sealed class HostConnection : IDisposable
+{
+    /// <summary>A host answers every request within this time, if only with <see cref="AnswerStatus.Retry"/>.</summary>
+    public static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(4);
+
+    private const int MaxAnswerBytes = 8 << 20;
+
+    private static readonly TimeSpan ConnectTime = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan SilenceTime = 2 * AnswerTime;
+
+    private readonly FrameStream frames;
+    private readonly ConcurrentDictionary<int, TaskCompletionSource<Answer>> pending = new();
+    private volatile bool isClosed;
+    private int lastId;
+    private long silentSince;
+
+    private HostConnection(SslStream stream, string pin)
+    {
+        (frames, Pin) = (new(stream), pin);
+        Closed = ReadAsync();
+    }
+
+    /// <summary>The hash of the host's key. Unless it is the expected one, only signed answers count and nothing secret is sent.</summary>
+    public string Pin { get; }
+
+    /// <summary>Completes when the connection has ended, and never fails.</summary>
+    public Task Closed { get; }
+
+    /// <param name="address">Where the host listens.</param>
+    /// <param name="serverName">The tag of an epoch, or <see cref="FrontDoor.Standby"/>.</param>
+    /// <param name="cancellation">Ends the attempt.</param>
+    public static async Task<HostConnection> OpenAsync(
+        string address,
+        string serverName,
+        CancellationToken cancellation
+    )
+    {
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        deadline.CancelAfter(ConnectTime);
+        var stream = new SslStream(
+            await ConnectAsync(address, FrontDoor.ServicePreamble, deadline.Token).ConfigureAwait(false)
+        );
+        try
+        {
+            string? pin = null;
+            var options = new SslClientAuthenticationOptions
+            {
+                TargetHost = serverName,
+                AllowTlsResume = false,
+                CertificateChainPolicy = ChannelOptions.Offline(),
+                RemoteCertificateValidationCallback = (_, certificate, _, _) => (pin = PinOf(certificate)) is not null,
+            };
+            await stream.AuthenticateAsClientAsync(options, deadline.Token).ConfigureAwait(false);
+            return new(stream, pin!);
+        }
+        catch
+        {
+            await stream.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
+
+    /// <summary>Whether the host at an address says that its service has format 3. It takes no handshake.</summary>
+    public static async Task<bool> ProbeAsync(string address, CancellationToken cancellation)
+    {
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        deadline.CancelAfter(ConnectTime);
+        try
+        {
+            using var stream = await ConnectAsync(address, FrontDoor.ProbePreamble, deadline.Token)
+                .ConfigureAwait(false);
+            var answer = new byte[1];
+            await stream.ReadExactlyAsync(answer, deadline.Token).ConfigureAwait(false);
+            return answer is [1];
+        }
+        catch (Exception e) when (FrameStream.IsLoss(e))
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Throws what <see cref="FrameStream.IsLoss"/> describes.</summary>
+    public async Task<Answer> AskAsync(Request request, ReadOnlyMemory<byte> payload, CancellationToken cancellation)
+    {
+        var (id, now) = (Interlocked.Increment(ref lastId), Environment.TickCount64);
+        var answer = pending[id] = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        try
+        {
+            var since = Interlocked.CompareExchange(ref silentSince, now, 0);
+            if (isClosed || (since != 0 && now - since > SilenceTime.TotalMilliseconds))
+            {
+                throw new TimeoutException("the host does not answer");
+            }
+
+            await frames
+                .WriteAsync(id, (byte)request, payload, cancellation)
+                .WaitAsync(SilenceTime, cancellation)
+                .ConfigureAwait(false);
+            return await answer.Task.WaitAsync(SilenceTime, cancellation).ConfigureAwait(false);
+        }
+        catch (TimeoutException)
+        {
+            Dispose();
+            throw;
+        }
+        finally
+        {
+            pending.TryRemove(id, out _);
+        }
+    }
+
+    /// <summary>Asks for the links after an epoch, until <paramref name="extend"/> takes no more of them.</summary>
+    public async Task FollowAsync(
+        Func<int> number,
+        Action<IReadOnlyList<ChainLink>> extend,
+        CancellationToken cancellation
+    )
+    {
+        for (var before = -1; before < number(); )
+        {
+            before = number();
+            var answer = await AskAsync(Request.Chain, Call.Of(default, before).Payload, cancellation)
+                .ConfigureAwait(false);
+            extend(answer.Status == AnswerStatus.Ok ? ServiceJson.Read<Introduction>(answer.Payload.Span).Links : []);
+        }
+    }
+
+    public void Dispose() => frames.Dispose();
+
+    private static string? PinOf(X509Certificate? certificate) =>
+        certificate is X509Certificate2 known
+            ? ChannelIdentity.PinOf(known.PublicKey.ExportSubjectPublicKeyInfo())
+            : null;
+
+    private static async Task<NetworkStream> ConnectAsync(
+        string address,
+        byte[] preamble,
+        CancellationToken cancellation
+    )
+    {
+        var (host, port) = Transport.Split(address);
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        try
+        {
+            // Options are set afterwards: a socket that has some cannot try several addresses on Unix.
+            await socket.ConnectAsync(host, port, cancellation).ConfigureAwait(false);
+            FrameStream.Configure(socket);
+            await socket.SendAsync(preamble, cancellation).ConfigureAwait(false);
+            return new(socket, ownsSocket: true);
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
+
+    private async Task ReadAsync()
+    {
+        try
+        {
+            while (true)
+            {
+                var frame = await frames.ReadAsync(() => MaxAnswerBytes, CancellationToken.None).ConfigureAwait(false);
+                Volatile.Write(ref silentSince, 0);
+                pending.GetValueOrDefault(frame.Id)?.TrySetResult(new((AnswerStatus)frame.Code, frame.Payload));
+            }
+        }
+        catch (Exception e) when (FrameStream.IsLoss(e))
+        {
+            isClosed = true;
+            Dispose();
+            foreach (var answer in pending.Values)
+            {
+                answer.TrySetCanceled();
+            }
+        }
+    }
+}

@@ -1,0 +1,40 @@
+using System.Diagnostics;
+
+namespace Mommie.Replication.Network;
+
+/// <summary>Wakes everybody who waits for something to change.</summary>
+internal sealed class Signal
+{
+    private TaskCompletionSource next = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Completes at the next pulse. Take it before reading what may change.</summary>
+    public Task Next => Volatile.Read(ref next).Task;
+
+    /// <summary>Waits for a task, a timeout or cancellation, and never throws.</summary>
+    public static async Task WaitAsync(Task task, TimeSpan timeout, CancellationToken cancellation) =>
+        await task.WaitAsync(timeout, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+    /// <summary>Waits for a time or cancellation, and never throws.</summary>
+    public static async Task PauseAsync(TimeSpan time, CancellationToken cancellation) =>
+        await Task.Delay(time, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+    public void Pulse() =>
+        Interlocked.Exchange(ref next, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
+
+    /// <summary>Whether the condition came to hold in time.</summary>
+    public async Task<bool> UntilAsync(Func<bool> condition, TimeSpan timeout, CancellationToken cancellation)
+    {
+        for (var (start, pulse) = (Stopwatch.GetTimestamp(), Next); !condition(); pulse = Next)
+        {
+            var left = timeout - Stopwatch.GetElapsedTime(start);
+            if (left <= TimeSpan.Zero || cancellation.IsCancellationRequested)
+            {
+                return false;
+            }
+
+            await WaitAsync(pulse, left, cancellation).ConfigureAwait(false);
+        }
+
+        return true;
+    }
+}

@@ -1,0 +1,50 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using Mommie.Replication.Handovers;
+using Mommie.Replication.Sessions;
+using Mommie.Runtime.Wire;
+
+namespace Mommie.Replication.Replicas;
+
+/// <summary>The part of a replica's state that its host acts on. Any thread may read it.</summary>
+internal sealed record EpochView(
+    EpochRecord Record,
+    PagedValue? Pinned,
+    StagedState? Staged,
+    ImmutableSortedDictionary<string, byte[]> Callers
+)
+{
+    public static EpochView? Of(ReplicatedState state) =>
+        state.Epoch is { } epoch ? new(epoch.Record, epoch.Pinned, epoch.Staged, state.Sessions.Callers) : null;
+
+    public bool IsSameAs(EpochView? other) => ReferenceEquals(Record, other?.Record) && Callers == other.Callers;
+}
+
+/// <summary>Carries a replica's durable state from its event loop to its host.</summary>
+/// <param name="changed">Called on the event loop after each change.</param>
+internal sealed class ReplicaView(Action changed)
+{
+    private volatile EpochView? current;
+    private long stepBegan;
+
+    /// <summary>Null before format 3.</summary>
+    public EpochView? Current => current;
+
+    public AnswerBoard Answers { get; } = new();
+
+    /// <summary>How long the handover to a successor has been at its present step.</summary>
+    public TimeSpan StepAge => Stopwatch.GetElapsedTime(Volatile.Read(ref stepBegan));
+
+    public void Show(EpochView view)
+    {
+        if (StepOf(view) != StepOf(current))
+        {
+            Volatile.Write(ref stepBegan, Stopwatch.GetTimestamp());
+        }
+
+        current = view;
+        changed();
+    }
+
+    private static (long?, long?) StepOf(EpochView? view) => (view?.Record.Serial, view?.Record.Departure?.Step);
+}

@@ -1,0 +1,101 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using System.Security.Cryptography;
+using System.Text;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Messages;
+
+namespace Mommie.Replication.Sessions;
+
+/// <summary>A caller's batch of calls. It is signed, so whoever submits it needs no trust, and may submit it again.</summary>
+/// <param name="Caller">The name of the credential.</param>
+/// <param name="Session">Chosen at random by the caller.</param>
+/// <param name="Sequence">Rises within the session.</param>
+/// <param name="Since">A value that <see cref="SessionTable.Executed"/> had reached before this envelope was first sent.</param>
+/// <param name="Calls">The calls; their deadlines are in the service's time.</param>
+internal sealed record Envelope(string Caller, Guid Session, long Sequence, long Since, IReadOnlyList<Call> Calls)
+{
+    // The clock of the host that submits it, which is not signed.
+    private const int ClockBytes = sizeof(long);
+
+    /// <summary>The hash of what is signed.</summary>
+    public static byte[] DigestOf(ReadOnlySpan<byte> encoded) =>
+        SHA256.HashData(encoded[ClockBytes..^SigningKey.SignatureBytes]);
+
+    public static bool IsSignedBy(ReadOnlySpan<byte> encoded, byte[] digest, byte[]? key) =>
+        SigningKey.Verify(key, Purpose.Call, digest, encoded[^SigningKey.SignatureBytes..]);
+
+    public static void Sign(Span<byte> encoded, byte[] digest, SigningKey key) =>
+        key.Sign(Purpose.Call, digest).CopyTo(encoded[^SigningKey.SignatureBytes..]);
+
+    public static void Stamp(Span<byte> encoded) =>
+        BinaryPrimitives.WriteInt64LittleEndian(encoded, ServiceClock.Local);
+
+    /// <summary>Null if it is malformed.</summary>
+    public static Envelope? Decode(ReadOnlyMemory<byte> encoded)
+    {
+        if (encoded.Length < ClockBytes + SigningKey.SignatureBytes)
+        {
+            return null;
+        }
+
+        try
+        {
+            var cursor = new ByteCursor(encoded[ClockBytes..^SigningKey.SignatureBytes]);
+            var (caller, session) = (cursor.ReadText(), cursor.ReadGuid());
+            var (sequence, since, calls) = (cursor.ReadInt64(), cursor.ReadInt64(), new List<Call>());
+            while (!cursor.IsAtEnd)
+            {
+                calls.Add(new((CallKind)cursor.ReadByte(), cursor.ReadBlock()) { Deadline = cursor.ReadInt64() });
+            }
+
+            return new(caller, session, sequence, since, calls);
+        }
+        catch (InvalidDataException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>The bytes, without clock and signature yet.</summary>
+    public byte[] Encode()
+    {
+        var buffer = new ArrayBufferWriter<byte>(256 + Calls.Sum(call => call.Size + sizeof(long)));
+        buffer.WriteInt64(0);
+        buffer.WriteBlock(Encoding.UTF8.GetBytes(Caller));
+        buffer.Write(Session.ToByteArray());
+        buffer.WriteInt64(Sequence);
+        buffer.WriteInt64(Since);
+        foreach (var call in Calls)
+        {
+            buffer.WriteByte((byte)call.Kind);
+            buffer.WriteBlock(call.Payload.Span);
+            buffer.WriteInt64(call.Deadline);
+        }
+
+        buffer.Write(stackalloc byte[SigningKey.SignatureBytes]);
+        return buffer.WrittenSpan.ToArray();
+    }
+}
+
+/// <summary>The payload of the answer to an envelope. Calls beyond the last answer were not executed.</summary>
+/// <param name="Executed">The value of <see cref="SessionTable.Executed"/>.</param>
+/// <param name="Time">The service's time.</param>
+/// <param name="Answers">One for each call.</param>
+internal sealed record Receipt(long Executed, long Time, IReadOnlyList<Answer> Answers)
+{
+    public static Receipt Decode(ReadOnlyMemory<byte> bytes)
+    {
+        var cursor = new ByteCursor(bytes);
+        return new(cursor.ReadInt64(), cursor.ReadInt64(), Answer.ReadAll(ref cursor));
+    }
+
+    public ReadOnlyMemory<byte> Encode()
+    {
+        var buffer = new ArrayBufferWriter<byte>((2 * sizeof(long)) + Answers.Sum(answer => answer.Size));
+        buffer.WriteInt64(Executed);
+        buffer.WriteInt64(Time);
+        Answer.WriteAll(buffer, Answers);
+        return buffer.WrittenMemory;
+    }
+}

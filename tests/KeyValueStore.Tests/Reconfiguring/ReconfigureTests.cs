@@ -1,0 +1,250 @@
+using Microsoft.Extensions.Logging.Abstractions;
+using Mommie.Replication;
+using Mommie.Replication.Clients;
+using Mommie.Replication.Epochs;
+using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Modules.Keys;
+using Xunit;
+
+namespace KeyValueStore.Tests.Reconfiguring;
+
+/// <summary><c>mommie reconfigure</c> and <c>mommie card</c> at a service in this process.</summary>
+public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
+{
+    private readonly Scratch scratch = new();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private string Keys => scratch["keys"];
+
+    [Fact]
+    public async Task An_older_service_is_upgraded_gets_a_new_replica_and_becomes_encrypted_PBFT_without_a_stop()
+    {
+        await using var service = LocalService.CreateInFormat1(Keys, ReplicationProtocol.Raft);
+        foreach (var name in (string[])["c1", "c2"])
+        {
+            Directory.Move(Path.Combine(Keys, name), scratch[name]);
+        }
+
+        await service.StartAsync<TestMachine>();
+        await using var busy = Connect(scratch["c1"], "c1");
+        await using var idle = Connect(scratch["c2"], "c2");
+        await using var load = new CountingLoad(busy);
+        await load.ProgressAsync();
+        Assert.Contains("--service-format 3", await Tool.RefusalAsync("reconfigure", "--keys", Keys));
+        await Tool.MommieAsync("upgrade", "--keys", Keys, "--service-format", "3");
+        await service.StopAsync("r2");
+        Directory.Delete(Path.Combine(Keys, "r2"), recursive: true);
+        var r4 = $"r4={Scratch.FreeAddress()}";
+        var said = await service.ReconfigureAsync(
+            ["r2", "r4"],
+            "--replace",
+            "r2",
+            "--add",
+            r4,
+            "--protocol",
+            "pbft",
+            "--encrypt"
+        );
+
+        Assert.Contains("epoch 1 runs PbftService on r1, r2, r3, r4", said);
+        await load.VerifyAsync();
+        Assert.Equal(await busy.InvokeAsync(new("get"), Cancel), await idle.InvokeAsync(new("get"), Cancel));
+        await service.RetiredAsync();
+        Assert.Contains(
+            "\"TLS\"",
+            await File.ReadAllTextAsync(Path.Combine(PlanFiles.Current(Path.Combine(Keys, "r1")), "plan.json"), Cancel)
+        );
+        Assert.Empty(Directory.GetFiles(Keys, "*.c5.*", SearchOption.AllDirectories));
+        Assert.DoesNotContain("differ", $"{service.Log}");
+    }
+
+    [Fact]
+    public async Task A_Byzantine_member_of_both_epochs_fools_no_caller_and_blocks_no_handover()
+    {
+        await using var service = LocalService.Create(Keys, ReplicationProtocol.Pbft);
+        var name = TestTier.Size(4, 1);
+        using var byzantine = new ByzantineHost(Path.Combine(Keys, $"r{name}"), $"r{name}");
+        await service.StartAsync<TestMachine>([.. service.Replicas.Except([$"r{name}"])]);
+        await using var client = new ReplicatedClient<TestCommand, string>(
+            new()
+            {
+                Keys = Keys,
+                Replica = $"r{name}",
+                Timeout = TimeSpan.FromSeconds(90),
+            }
+        );
+        await using var load = new CountingLoad(client);
+        await load.ProgressAsync();
+        Assert.Contains("epoch 1", await service.ReconfigureAsync([]));
+        await load.VerifyAsync();
+        await service.RetiredAsync();
+        Assert.InRange(byzantine.Lies, 10, int.MaxValue);
+    }
+
+    [Theory]
+    [InlineData(ReplicationProtocol.Raft)]
+    [InlineData(ReplicationProtocol.Pbft)]
+    public async Task Cards_come_from_other_machines_old_keys_are_refused_and_a_sleeper_goes_on(
+        ReplicationProtocol protocol
+    )
+    {
+        TestTier.SkipUnlessLong("proves five deployments");
+        await using var service = LocalService.Create(Keys, protocol);
+        await service.StartAsync<TestMachine>();
+        Directory.Move(Path.Combine(Keys, "c2"), scratch["sleeper"]);
+        await Tool.RunAsync("cp", "-r", Path.Combine(Keys, "c1"), scratch["stolen"]);
+        await Tool.RunAsync("cp", "-r", Path.Combine(Keys, "c5"), scratch["former operator"]);
+        await using var client = service.Connect();
+        await using var load = new CountingLoad(client);
+
+        string[] card = ["card", "--service", Path.Combine(Keys, "c5", "service.json"), "--keys", scratch["far"]];
+        await Tool.MommieAsync([.. card, "r9", "--address", Scratch.FreeAddress()]);
+        await Tool.MommieAsync([.. card, "web"]);
+        await using var far = new LocalService(scratch["far"], ["r9"]);
+        await far.StartAsync<TestMachine>();
+        string[] change =
+        [
+            "--remove",
+            "r1",
+            "--add",
+            scratch["far/r9/card.json"],
+            "--add",
+            scratch["far/web/card.json"],
+        ];
+        await service.ReconfigureAsync([], change);
+        await service.StopAsync("r1");
+        Assert.Contains("epoch 2", await service.ReconfigureAsync([], change));
+        Assert.Contains("c2, web are not in", await service.ReconfigureAsync([], "--rotate-keys"));
+        await load.VerifyAsync();
+
+        var count = await client.InvokeAsync(new("get"), Cancel);
+        Assert.Equal([count, count], [await GetAsync(scratch["sleeper"]), await GetAsync(scratch["far"])]);
+        await Assert.ThrowsAsync<CallRefusedException>(() => GetAsync(scratch["stolen"]));
+        Assert.Contains(
+            "does not accept the credential",
+            await Tool.RefusalAsync("reconfigure", "--keys", scratch["former operator"])
+        );
+        Assert.Contains(
+            "no replica or caller r7",
+            await Tool.RefusalAsync("reconfigure", "--keys", Keys, "--remove", "r7")
+        );
+        await service.ReconfigureAsync([], "--remove", "web");
+        await Assert.ThrowsAsync<CallRefusedException>(() => GetAsync(scratch["far/web"]));
+
+        await service.RetiredAsync();
+        await Tool.MommieAsync("backup", "--keys", Keys, "-o", scratch["live.backup"]);
+        await service.KillAsync("r2");
+        await Tool.MommieAsync("backup", "--from", Path.Combine(Keys, "r2"), "-o", scratch["rescued.backup"]);
+        await Tool.MommieAsync(
+            "keys",
+            "specs/Services/RaftService.mommie",
+            "--deployment",
+            "specs/Services/raft.deploy",
+            "--encrypt",
+            "--restore",
+            scratch["rescued.backup"],
+            "--addresses",
+            Scratch.FreeAddress(),
+            "-o",
+            scratch["restored"]
+        );
+        await using var restored = new LocalService(scratch["restored"]);
+        await restored.StartAsync<TestMachine>();
+        Assert.Equal(count, await GetAsync(scratch["restored"]));
+    }
+
+    [Fact]
+    public async Task A_call_that_reached_one_host_is_not_executed_after_its_deadline()
+    {
+        await using var service = LocalService.Create(Keys, ReplicationProtocol.Raft);
+        await service.StartAsync<TestMachine>();
+        await using var client = service.Connect();
+        await using var impatient = service.Connect(1);
+        await client.InvokeAsync(new("put", "a", "first"), Cancel);
+        while (await Record.ExceptionAsync(() => impatient.InvokeAsync(new("get"), Cancel)) is not null) { }
+
+        var leader = await service.LeaderAsync();
+        var lone = service.Replicas.First(name => name != leader);
+        string[] others = [.. service.Replicas.Except([lone])];
+        await service.StopAsync(others);
+        await Assert.ThrowsAsync<OutcomeUnknownException>(() =>
+            impatient.InvokeAsync(new("put", "a", "given up"), Cancel)
+        );
+        await service.StopAsync(lone);
+        await service.StartAsync<TestMachine>(others);
+        await client.InvokeAsync(new("put", "a", "new"), Cancel);
+        await service.StartAsync<TestMachine>(lone);
+        await service.StopAsync(others[0]);
+        Assert.Equal("new", await client.InvokeAsync(new("get", "a"), Cancel));
+        Assert.Equal("new", await client.InvokeAsync(new("get", "a"), Cancel));
+    }
+
+    [Theory]
+    [InlineData(ReplicationProtocol.Raft)]
+    [InlineData(ReplicationProtocol.Pbft)]
+    public async Task Ten_thousand_callers_and_a_hundred_handovers_leave_memory_and_disk_flat(
+        ReplicationProtocol protocol
+    )
+    {
+        TestTier.SkipUnlessLong("takes ten minutes");
+        await using var service = LocalService.Create(Keys, protocol);
+        await service.StartAsync<TestMachine>();
+        await service.ReconfigureAsync([]);
+        await using var client = new OperatorClient(new() { Keys = Keys }, NullLogger.Instance);
+        var handover = new Reconfiguration(client.Connection, _ => { });
+        await handover.DescribeAsync(Cancel);
+        var blueprint = (await handover.BlueprintAsync(Cancel))!;
+        var sizes = new List<(long Heap, long Disk)>();
+        for (var round = 1; round <= 100; round++)
+        {
+            var next = new NextEpoch(Blueprint.PlanOf(blueprint.Plan), blueprint.Source, handover.Members(), []);
+            var callers = Parallel.ForAsync(
+                0,
+                100,
+                new ParallelOptions { MaxDegreeOfParallelism = 8 },
+                async (_, cancel) =>
+                {
+                    await using var caller = service.Connect();
+                    await caller.InvokeAsync(new("count"), cancel);
+                }
+            );
+            await handover.FinishAsync(await handover.ProposeAsync(next, Cancel), Cancel);
+            await callers;
+            if (round % 10 == 0)
+            {
+                await service.RetiredAsync();
+                var disk = new DirectoryInfo(Keys)
+                    .EnumerateFiles("*", SearchOption.AllDirectories)
+                    .Sum(file => file.Length);
+                sizes.Add((GC.GetTotalMemory(forceFullCollection: true), disk));
+                output.WriteLine(
+                    $"{round} handovers: heap {sizes[^1].Heap >> 10} KiB, disk {disk >> 10} KiB, resident {Environment.WorkingSet >> 20} MiB"
+                );
+            }
+        }
+
+        // The session table is full from the 41st round on.
+        Assert.Equal("10000", await GetAsync(Keys));
+        Assert.InRange(sizes[^1].Heap, 0, sizes[4..7].Max(size => size.Heap) * 1.25);
+        Assert.InRange(sizes[^1].Disk, 0, sizes[4..7].Max(size => size.Disk) * 1.25);
+    }
+
+    public void Dispose() => scratch.Dispose();
+
+    private static ReplicatedClient<TestCommand, string> Connect(string keys, params string[] clients) =>
+        new(
+            new()
+            {
+                Keys = keys,
+                Clients = clients,
+                Timeout = TimeSpan.FromSeconds(90),
+            }
+        );
+
+    private static async Task<string> GetAsync(string keys)
+    {
+        await using var client = Connect(keys);
+        return await client.InvokeAsync(new("get"), Cancel);
+    }
+}
