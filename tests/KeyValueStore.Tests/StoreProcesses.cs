@@ -25,10 +25,31 @@ internal sealed class StoreProcesses : IDisposable
     private volatile Func<string, string, bool> isCut = (_, _) => false;
 
     /// <summary>Makes keys and starts all processes. If it can be partitioned, each link passes through its own proxy.</summary>
-    public StoreProcesses(string protocol, bool canPartition, string? replicaAssembly = null)
+    public StoreProcesses(string protocol, bool canPartition, string? replicaAssembly = null, string? backup = null)
     {
         ReplicaAssembly = replicaAssembly ?? StoreAssembly;
-        using (var keys = Spawn("keys", StoreAssembly, "keys", "--protocol", protocol, "--keys", Keys))
+        var source = Repository.PathOf(
+            "specs",
+            "Services",
+            protocol == "raft" ? "RaftService.mommie" : "PbftService.mommie"
+        );
+        string[] restore =
+        [
+            "keys",
+            source,
+            "--deployment",
+            Repository.PathOf("specs", "Services", $"{protocol}.deploy"),
+            "--members",
+            "C=5",
+            "-o",
+            Keys,
+            "--restore",
+        ];
+        using (
+            var keys = backup is null
+                ? Spawn("keys", StoreAssembly, "keys", "--protocol", protocol, "--keys", Keys)
+                : Spawn("keys", "mommie.dll", [.. restore, backup])
+        )
         {
             keys.WaitForExit();
             Assert.True(keys.ExitCode == 0, Log);

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Mommie.Replication.Epochs;
+using Mommie.Replication.Handovers;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
 using Mommie.Replication.Sessions;
@@ -180,6 +181,7 @@ internal sealed class SessionClient : IDisposable
     {
         var envelope = new Envelope(credential.Name, session.Id, ++session.Sequence, Latest().Executed, calls);
         var delivery = new Delivery(envelope, session.Host, isAbandoned);
+        var created = Environment.TickCount64;
         Answer? answer = null;
         while (answer is null && !isAbandoned())
         {
@@ -201,11 +203,12 @@ internal sealed class SessionClient : IDisposable
                 latest = (
                     Math.Max(latest.Executed, executed),
                     Math.Max(0, time - ServiceClock.Local),
-                    Environment.TickCount64
+                    Math.Max(latest.At, created)
                 );
             }
         }
 
+        WarmUp.Start(chain.Head);
         session.Host = delivery.Host;
         return (answer, delivery.WasSent);
     }

@@ -23,7 +23,7 @@ internal interface IPortableState
 internal sealed class EpochState(EpochRecord initial)
 {
     // These are part of the format: replicas must decide alike.
-    public const long FreezeBytes = 2 << 20;
+    public const long FreezeBytes = 3 << 19;
     public const int MaxRounds = 12;
     public const int MaxThaws = 3;
 
@@ -130,7 +130,7 @@ internal sealed class EpochState(EpochRecord initial)
         // A build that cannot run the state must fail before the old epoch is sealed, and best before it freezes.
         if (Staged.IsComplete && (target.Kind == FactKind.Frozen || target.Step == 1))
         {
-            state.Rehearse(new(Staged.Assemble()));
+            state.Rehearse(Staged.Assemble());
         }
 
         Record = Record with { Arrival = arrival with { Bytes = bytes, IsLoaded = Staged.IsComplete } };
@@ -148,7 +148,7 @@ internal sealed class EpochState(EpochRecord initial)
         }
         else if (fact.Kind == FactKind.Sealed && arrival.IsLoaded && fact.Step == arrival.Step && IsCertified())
         {
-            state.Open(new(Staged!.Assemble()), Record.Own.Configuration);
+            state.Open(Staged!.Assemble(), Record.Own.Configuration);
             (Record, Staged) = (Record with { Phase = Phase.Serving, Arrival = null, Origin = certificate }, null);
         }
     }

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Messages;
@@ -20,16 +21,18 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
     public const int FetchBytes = 1 << 20;
 
     private const int FetchCount = 2048;
-    private const int OpBytes = 2 << 20;
+
+    // Buffers grow by doubling, so an op stays just below a power of two.
+    private const int OpBytes = 960 << 10;
 
     private static readonly TimeSpan FetchTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan LongestRest = TimeSpan.FromSeconds(1);
 
     private readonly Stack<TreeId> unvisited = new([StateChunk.Parse(offer.Fact.Root)]);
     private readonly List<StateChunk> op = [];
     private HostConnection? source;
     private Member? asked;
     private long opBytes;
-    private Task submitted = Task.CompletedTask;
 
     /// <summary>Throws what <see cref="FrameStream.IsLoss"/> describes if no old host has the state.</summary>
     public async Task RunAsync(CancellationToken cancellation)
@@ -46,17 +49,16 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
             {
                 if (opBytes > 0 && opBytes + chunk.Page.Bytes.Length > OpBytes)
                 {
-                    await FlushAsync(cancellation).ConfigureAwait(false);
+                    await FlushAsync(isLast: false, cancellation).ConfigureAwait(false);
                 }
 
                 op.Add(chunk);
                 opBytes += chunk.Page.Bytes.Length + TreeId.Size;
-                Descend(chunk);
+                Descend(chunk.Children ?? []);
             }
         }
 
-        await FlushAsync(cancellation).ConfigureAwait(false);
-        await submitted.WaitAsync(cancellation).ConfigureAwait(false);
+        await FlushAsync(isLast: true, cancellation).ConfigureAwait(false);
     }
 
     public void Dispose() => source?.Dispose();
@@ -85,9 +87,9 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
         return chunks.Count == ids.Count ? chunks : throw new InvalidDataException("a host lacks a chunk");
     }
 
-    private void Descend(StateChunk chunk)
+    private void Descend(TreeId[] children)
     {
-        foreach (var child in isReversed ? chunk.Children ?? [] : Enumerable.Reverse(chunk.Children ?? []))
+        foreach (var child in isReversed ? children : Enumerable.Reverse(children))
         {
             unvisited.Push(child);
         }
@@ -99,9 +101,9 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
         var missing = new List<TreeId>();
         for (var bytes = 0L; bytes < FetchBytes / 2 && missing.Count < FetchCount && unvisited.TryPop(out var id); )
         {
-            if (staged.Find(id) is { } held)
+            if (staged.Below(id) is { } children)
             {
-                Descend(held);
+                Descend(children);
                 continue;
             }
 
@@ -170,8 +172,8 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
         }
     }
 
-    // The next op is fetched while this one is ordered.
-    private async Task FlushAsync(CancellationToken cancellation)
+    // While the old epoch serves, the copy rests for as long as each op took: it shares disks and processors with the calls.
+    private async Task FlushAsync(bool isLast, CancellationToken cancellation)
     {
         var (branches, leaves) = (
             op.FindAll(chunk => chunk.Children is not null),
@@ -181,9 +183,18 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
         var batch = new CallBatch(CallBatch.NewNonce(), default, calls).Encode();
         op.Clear();
         opBytes = 0;
-        await submitted.WaitAsync(cancellation).ConfigureAwait(false);
-        submitted = replica.Lanes!.SubmitAsync(
-            new([.. batch.Pages, .. branches.Concat(leaves).Select(chunk => chunk.Page)])
-        );
+        var start = Stopwatch.GetTimestamp();
+        await replica
+            .Lanes!.SubmitAsync(new([.. batch.Pages, .. branches.Concat(leaves).Select(chunk => chunk.Page)]))
+            .WaitAsync(cancellation)
+            .ConfigureAwait(false);
+        if (!isLast && offer.Fact.Kind == FactKind.Pinned)
+        {
+            await Task.Delay(
+                    TimeSpan.FromTicks(Math.Min(Stopwatch.GetElapsedTime(start).Ticks, LongestRest.Ticks)),
+                    cancellation
+                )
+                .ConfigureAwait(false);
+        }
     }
 }

@@ -18,7 +18,8 @@ internal sealed class Mover : IDisposable
     private static readonly TimeSpan RepeatPause = TimeSpan.FromMilliseconds(500);
 
     // A host waits this long for each host before it that makes no headway.
-    private const long TakeOverMilliseconds = 400;
+    private const long FrozenTakeOverMilliseconds = 600;
+    private const long TakeOverMilliseconds = 3000;
     private const long HeadwayBytes = 512 << 10;
 
     private readonly ReplicaHost host;
@@ -126,6 +127,17 @@ internal sealed class Mover : IDisposable
             return;
         }
 
+        if (record is { Departure: not null } or { Arrival: not null })
+        {
+            WarmUp.Start(record.Own);
+        }
+
+        // Only the first round is long, and a collection must not run into the pause.
+        if (record is { Departure.Step: 1 } or { Arrival: { IsLoaded: false, Bytes: > 4 * EpochState.FreezeBytes } })
+        {
+            HeapGovernor.Check();
+        }
+
         foreach (var proposal in new[] { replica.Proposal, record.Departure?.Proposal }.OfType<Proposal>())
         {
             Introduce(proposal);
@@ -187,7 +199,8 @@ internal sealed class Mover : IDisposable
             .TakeWhile(member => member.Name != host.Name)
             .Count(member => peers.StatusOf(member.Address)?.Epochs.Contains(own.Id) == true);
         if (
-            now - headway.Time >= rank * TakeOverMilliseconds
+            now - headway.Time
+                >= rank * (offer.Fact.Kind == FactKind.Frozen ? FrozenTakeOverMilliseconds : TakeOverMilliseconds)
             && Find(own, f => f.Kind == FactKind.Loaded && f.Step >= step) is null
         )
         {

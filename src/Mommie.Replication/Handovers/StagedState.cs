@@ -7,12 +7,14 @@ namespace Mommie.Replication.Handovers;
 /// <summary>The chunks that a new epoch has imported. It accepts only those below a certified root, from the top down.</summary>
 internal sealed class StagedState
 {
-    private readonly ConcurrentDictionary<TreeId, StateChunk> held = new();
+    private readonly ConcurrentDictionary<TreeId, Held> held = new();
     private readonly HashSet<TreeId> wanted = [];
 
     // In the order of their import, so that a snapshot differs little from the one before.
-    private List<StateChunk> imported = [];
+    private readonly List<Held> imported = [];
     private TreeId? root;
+    private PagedValue? assembled;
+    private int walks;
 
     public bool IsComplete => root is not null && wanted.Count == 0;
 
@@ -32,12 +34,15 @@ internal sealed class StagedState
         return staged;
     }
 
-    /// <summary>Any thread may ask.</summary>
-    public StateChunk? Find(TreeId id) => held.GetValueOrDefault(id);
+    /// <summary>The chunks below one that may still be missing; null if it is missing itself. Any thread may ask.</summary>
+    public TreeId[]? Below(TreeId id) =>
+        !held.TryGetValue(id, out var known) ? null
+        : known.Children is null ? known.Chunk.Children ?? []
+        : [];
 
     public void Target(TreeId id)
     {
-        root = id;
+        (root, assembled) = (id, null);
         wanted.Clear();
         Want(id);
     }
@@ -51,56 +56,71 @@ internal sealed class StagedState
         }
 
         Add(chunk);
-        Array.ForEach(chunk.Children ?? [], Want);
+        Want(chunk.Id);
         return chunk.Page.Bytes.Length;
     }
 
-    /// <summary>Once it is complete: the pages of the state.</summary>
-    public List<Page> Assemble() => [.. Tree().Where(chunk => chunk.Children is null).Select(chunk => chunk.Page)];
+    /// <summary>Once it is complete: the state, as the same object each time.</summary>
+    public PagedValue Assemble()
+    {
+        if (assembled is null)
+        {
+            var pages = new List<Page>(root!.Value.Pages);
+            walks++;
+            Collect(held[root.Value], pages);
+            assembled = new(pages);
+        }
+
+        return assembled;
+    }
 
     /// <summary>Once it is complete: drops what only earlier states had.</summary>
     public void Prune()
     {
-        var live = Tree().ToHashSet(ReferenceEqualityComparer.Instance);
-        foreach (var chunk in imported.Where(chunk => !live.Contains(chunk)))
-        {
-            held.TryRemove(chunk.Id, out _);
-        }
-
-        imported = imported.FindAll(live.Contains);
+        Assemble();
+        imported.RemoveAll(node => node.Walk != walks && held.TryRemove(node.Chunk.Id, out _));
     }
 
     public IReadOnlyList<Page> PagesOf(bool areBranches) =>
-        [.. imported.Where(chunk => chunk.Children is not null == areBranches).Select(chunk => chunk.Page)];
+        [.. imported.Where(node => node.Chunk.Children is not null == areBranches).Select(node => node.Chunk.Page)];
 
-    private List<StateChunk> Tree()
+    private void Collect(Held node, List<Page> pages)
     {
-        var chunks = new List<StateChunk>(held.Count);
-        Visit(root!.Value);
-        return chunks;
-
-        void Visit(TreeId id)
+        node.Walk = walks;
+        if (node.Chunk.Children is not { } ids)
         {
-            chunks.Add(held[id]);
-            Array.ForEach(chunks[^1].Children ?? [], Visit);
+            pages.Add(node.Chunk.Page);
+            return;
+        }
+
+        foreach (var child in node.Children ??= Array.ConvertAll(ids, id => held[id]))
+        {
+            Collect(child, pages);
         }
     }
 
-    private void Add(StateChunk chunk)
-    {
-        held[chunk.Id] = chunk;
-        imported.Add(chunk);
-    }
+    private void Add(StateChunk chunk) => imported.Add(held[chunk.Id] = new(chunk));
 
     private void Want(TreeId id)
     {
-        if (Find(id) is not { } chunk)
-        {
-            wanted.Add(id);
-        }
-        else if (chunk.Children is { } children)
+        if (Below(id) is { } children)
         {
             Array.ForEach(children, Want);
         }
+        else
+        {
+            wanted.Add(id);
+        }
+    }
+
+    private sealed class Held(StateChunk chunk)
+    {
+        public StateChunk Chunk => chunk;
+
+        /// <summary>Set once the whole subtree is known to be held, which later rounds then skip.</summary>
+        public Held[]? Children { get; set; }
+
+        /// <summary>The last assembly that included it.</summary>
+        public int Walk { get; set; }
     }
 }

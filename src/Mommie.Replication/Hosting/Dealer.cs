@@ -1,4 +1,5 @@
 using System.Text;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Protocols;
 using Mommie.Replication.Replicas;
@@ -13,14 +14,13 @@ namespace Mommie.Replication.Hosting;
 /// </summary>
 internal static class Dealer
 {
+    /// <summary>If some host would get no lane, one failure could cut all callers off, so the service starts in format 2.</summary>
     /// <returns>Null, or why nothing was made.</returns>
     public static string? Create(Plan plan, string directory) =>
-        KeyDirectories.CreateWith(
-            plan,
-            directory,
-            overwrite: false,
-            plan.ServiceFormat == ServiceHeader.SessionFormat ? Complete : (_, _) => { }
-        );
+        plan.ServiceFormat != ServiceHeader.SessionFormat ? KeyDirectories.Create(plan, directory)
+        : ServiceProtocol.Clients(plan).Count < ServiceProtocol.Replicas(plan).Count
+            ? KeyDirectories.Create(plan with { ServiceFormat = CodecContext.LatestFormat }, directory)
+        : KeyDirectories.CreateWith(plan, directory, overwrite: false, Complete);
 
     private static void Complete(Plan plan, string root)
     {

@@ -66,10 +66,11 @@ internal sealed record HostDirectory(string Location, string Name)
             return found;
         }
 
-        if (all.Count > 0 && !ServiceDirectory.Exists(options.Keys))
+        if (all.Count > 0 && (Chain.Load(all[0].Location) is not null || !ServiceDirectory.Exists(options.Keys)))
         {
             throw new SettingException(
-                $"the keys in {options.Keys} have no replica '{options.Replica}', only {string.Join(", ", all.Select(host => host.Name))}"
+                $"the keys in {options.Keys} have no replica '{options.Replica}', only {string.Join(", ", all.Select(host => host.Name))}. "
+                    + "`mommie reconfigure` adds one, or replaces one whose directory is lost"
             );
         }
 
@@ -236,18 +237,42 @@ internal sealed record HostDirectory(string Location, string Name)
     }
 
     /// <summary>Deletes an epoch, whose nodes have stopped. After a crash it is either whole or never started again.</summary>
-    public void Erase(EpochSlot slot)
+    /// <param name="slot">The epoch.</param>
+    /// <param name="hurry">Ends the pacing.</param>
+    public async Task EraseAsync(EpochSlot slot, CancellationToken hurry)
     {
         if (slot.Proposal is null)
         {
             Disk.Replace(PathOf(RetiredFile), "The first epoch has been handed over.\n"u8);
+            await ShrinkAsync(Location, hurry).ConfigureAwait(false);
             EraseFirst();
             return;
         }
 
-        Directory.Move(slot.Location, slot.Location + Partial);
-        Disk.SyncDirectory(PathOf(KeyFiles.Epochs));
+        if (Directory.Exists(slot.Location))
+        {
+            Directory.Move(slot.Location, slot.Location + Partial);
+            Disk.SyncDirectory(PathOf(KeyFiles.Epochs));
+        }
+
+        await ShrinkAsync(slot.Location + Partial, hurry).ConfigureAwait(false);
         Delete(slot.Location + Partial);
+    }
+
+    // Freeing a whole state at once would stall the file system's journal, and with it the flushes of the next epoch.
+    private static async Task ShrinkAsync(string node, CancellationToken hurry)
+    {
+        const long StepBytes = 4 << 20;
+        var chunks = new DirectoryInfo(Path.Combine(node, "chunks"));
+        foreach (var pack in chunks.Exists ? chunks.GetFiles() : [])
+        {
+            using var file = pack.Open(FileMode.Open, FileAccess.Write);
+            while (file.Length > StepBytes / 4 && !hurry.IsCancellationRequested)
+            {
+                file.SetLength(Math.Max(0, file.Length - StepBytes));
+                await Signal.PauseAsync(TimeSpan.FromMilliseconds(60), hurry).ConfigureAwait(false);
+            }
+        }
     }
 
     private static HostDirectory? Joined(string directory) =>

@@ -291,7 +291,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
             }
 
             directory.SaveAddress(Address);
-            directory.Erase(slot);
+            await directory.EraseAsync(slot, stopping.Token).ConfigureAwait(false);
             ImmutableInterlocked.Update(ref slots, list => list.Remove(slot));
             Report(slot);
             Wake.Pulse();

@@ -115,7 +115,7 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
             application
         );
 
-    /// <summary>Opens a lane of the replica whose directory this is.</summary>
+    /// <summary>Opens a lane of the replica whose directory this is. One that imports a state must not compact its log after each op.</summary>
     public NodeSetup OpenLane(string name, object application, ReplicationOptions options)
     {
         if (
@@ -139,7 +139,14 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
             Limits = options.Limits,
         };
         var setup = NodeSetup.Open(Protocol.Program, directory, host, application);
-        return setup with { Limits = setup.Limits with { CallBytes = MaxOpBytes(setup.Limits) } };
+        return setup with
+        {
+            Limits = setup.Limits with
+            {
+                CallBytes = MaxOpBytes(setup.Limits),
+                LogBytes = Math.Max(setup.Limits.LogBytes, IsSuccessor ? 8 << 20 : 0),
+            },
+        };
     }
 
     /// <summary>The largest op. From format 3 on, one may hold a whole envelope; after a handover, the largest page of a state.</summary>

@@ -35,15 +35,12 @@ internal abstract class ServiceProtocol
         ?? throw new ArgumentOutOfRangeException(nameof(protocol));
 
     /// <exception cref="SettingException">The plan is not for a service program of this version.</exception>
-    public static ServiceProtocol Of(Plan plan) => Select(All, plan);
-
-    /// <inheritdoc cref="Of(Plan)"/>
-    public static ServiceProtocol Select(IReadOnlyList<ServiceProtocol> versions, Plan plan) =>
-        versions.FirstOrDefault(protocol => protocol.Program.Hash == plan.ProgramHash)
+    public static ServiceProtocol Of(Plan plan) =>
+        All.FirstOrDefault(protocol => protocol.Program.Hash == plan.ProgramHash)
         ?? throw new SettingException(
-            versions.Any(protocol => protocol.Program.Name == plan.Program)
+            All.Any(protocol => protocol.Program.Name == plan.Program)
                 ? $"this version of Mommie.Replication was generated from another text of {plan.Program}"
-                : $"Mommie.Replication runs {string.Join(" and ", versions.Select(p => p.Program.Name).Distinct())}, not {plan.Program}"
+                : $"Mommie.Replication runs {string.Join(" and ", All.Select(p => p.Program.Name).Distinct())}, not {plan.Program}"
         );
 
     public static IReadOnlyList<string> Replicas(Plan plan) => Members(plan, "R");

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Diagnostics;
 using Microsoft.Extensions.Logging;
+using Mommie.Replication.Handovers;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Protocols;
@@ -211,7 +212,11 @@ internal sealed class ReplicaSupervisor(
     private void DigestIfDue(TimeSpan now, bool isIdle)
     {
         var pause = isIdle || digestPause > BusyDigestPeriod ? digestPause : BusyDigestPeriod;
-        if (state.Position == digested || now - digestedAt < pause)
+        if (
+            state.Position == digested
+            || state.Epoch?.Record.Phase is not (null or Phase.Serving)
+            || now - digestedAt < pause
+        )
         {
             return;
         }

@@ -95,14 +95,16 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
 
     void IPortableState.Rehearse(PagedValue state)
     {
-        RestoreMachine(ServiceSnapshot.Split(state));
+        var parts = ServiceSnapshot.Split(state);
+        SessionTable.Restore(parts.Sessions!);
+        RestoreMachine(parts);
         rehearsed = state;
     }
 
     void IPortableState.Open(PagedValue state, Configuration configuration)
     {
         var (parts, staged) = (ServiceSnapshot.Split(state), Position);
-        if (rehearsed?.Pages.SequenceEqual(state.Pages) != true)
+        if (!ReferenceEquals(rehearsed, state))
         {
             RestoreMachine(parts);
         }

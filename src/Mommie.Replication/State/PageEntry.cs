@@ -29,6 +29,21 @@ internal readonly record struct PageEntry(ReadOnlyMemory<byte> Key, ReadOnlyMemo
         }
     }
 
+    /// <exception cref="InvalidDataException">The page is malformed.</exception>
+    public static int CountIn(ReadOnlySpan<byte> page)
+    {
+        var blocks = 0;
+        for (; !page.IsEmpty || blocks % 2 == 1; blocks++)
+        {
+            page =
+                BinaryPrimitives.TryReadUInt32LittleEndian(page, out var length) && length <= page.Length - Prefix
+                    ? page[(Prefix + (int)length)..]
+                    : throw new InvalidDataException("a page of a PagedDictionary ends within an entry");
+        }
+
+        return blocks / 2;
+    }
+
     /// <summary>Where the entry of a key is in a page. If there is none, its size is 0 and it would go at that offset.</summary>
     public static (int Offset, int Size) Locate(ReadOnlySpan<byte> page, ReadOnlySpan<byte> key)
     {

@@ -53,10 +53,15 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
 
     public void AddPagesTo(List<Page> pages) => AddPages(root, pages);
 
+    /// <summary>Pages that the trie holds already are not read again, so restoring a similar state is quick.</summary>
     public void Restore(IEnumerable<Page> pages)
     {
-        var leaves = pages.Select(page => new TrieLeaf(page, PageEntry.All(page.Bytes).Count())).ToList();
-        root = Rebuild([.. leaves.Select(leaf => (Hash(PageEntry.Read(leaf.Bytes).Key.Span), leaf))], 0);
+        var known = new Dictionary<Page, TrieLeaf>();
+        AddShared(root, known);
+        var leaves = pages.Select(page => known.GetValueOrDefault(page) ?? new TrieLeaf(page)).ToArray();
+        var hashes = Array.ConvertAll(leaves, leaf => leaf.FirstHash);
+        Array.Sort(hashes, leaves);
+        root = Rebuild(hashes, leaves, 0);
         Count = leaves.Sum(leaf => leaf.Count);
         ByteCount = leaves.Sum(leaf => (long)leaf.Length);
     }
@@ -76,10 +81,43 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
         }
     }
 
-    private static TrieNode? Rebuild(List<(ulong Hash, TrieLeaf Leaf)> leaves, int depth) =>
-        leaves.Count <= 1 ? leaves.FirstOrDefault().Leaf
-        : depth == HashBits ? throw new InvalidDataException("two pages of a PagedDictionary hold the same key")
-        : new TrieBranch(side => Rebuild(leaves.FindAll(leaf => Bit(leaf.Hash, depth) == side), depth + 1));
+    private static void AddShared(TrieNode? node, Dictionary<Page, TrieLeaf> leaves)
+    {
+        if (node is TrieBranch branch)
+        {
+            AddShared(branch[0], leaves);
+            AddShared(branch[1], leaves);
+        }
+        else if (node is TrieLeaf { Shared: { } page } leaf)
+        {
+            leaves[page] = leaf;
+        }
+    }
+
+    // The leaves are sorted by their hashes.
+    private static TrieNode? Rebuild(ReadOnlySpan<ulong> hashes, ReadOnlySpan<TrieLeaf> leaves, int depth)
+    {
+        if (leaves.Length <= 1)
+        {
+            return leaves.IsEmpty ? null : leaves[0];
+        }
+
+        if (depth == HashBits)
+        {
+            throw new InvalidDataException("two pages of a PagedDictionary hold the same key");
+        }
+
+        var zeros = 0;
+        while (zeros < hashes.Length && Bit(hashes[zeros], depth) == 0)
+        {
+            zeros++;
+        }
+
+        return new TrieBranch(
+            Rebuild(hashes[..zeros], leaves[..zeros], depth + 1),
+            Rebuild(hashes[zeros..], leaves[zeros..], depth + 1)
+        );
+    }
 
     private void Update(ref TrieNode? node, int depth, ulong hash, ReadOnlySpan<byte> key, PageEntry? entry)
     {
@@ -140,7 +178,8 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
 
             if (!IsLeaf(items.Count, items.Sum(item => (long)item.Entry.Size), at))
             {
-                return new TrieBranch(side => Build(items.FindAll(item => Bit(item.Hash, at) == side), at + 1));
+                TrieNode? Side(int side) => Build(items.FindAll(item => Bit(item.Hash, at) == side), at + 1);
+                return new TrieBranch(Side(0), Side(1));
             }
 
             // A large value that only moves down keeps its page, and so its cached hash.

@@ -37,7 +37,7 @@ public static class Pages
         {
             var count = contents.ReadInt32();
             parts.Add(
-                count >= 0 && count <= pages.Count - next ? [.. pages.Skip(next).Take(count)] : throw NotCombined()
+                count >= 0 && count <= pages.Count - next ? pages.Skip(next).Take(count).ToArray() : throw NotCombined()
             );
             next += count;
         }

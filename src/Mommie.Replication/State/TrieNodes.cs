@@ -6,10 +6,10 @@ namespace Mommie.Replication.State;
 internal abstract class TrieNode;
 
 /// <summary>An inner node: one child for each value of the next bit of the hash.</summary>
-internal sealed class TrieBranch(Func<int, TrieNode?> child) : TrieNode
+internal sealed class TrieBranch(TrieNode? zero, TrieNode? one) : TrieNode
 {
-    private TrieNode? zero = child(0);
-    private TrieNode? one = child(1);
+    private TrieNode? zero = zero;
+    private TrieNode? one = one;
 
     public ref TrieNode? this[int bit] => ref bit == 0 ? ref zero : ref one;
 }
@@ -22,8 +22,10 @@ internal sealed class TrieLeaf : TrieNode
     // Exactly one of these is set.
     private Page? shared;
     private byte[]? owned;
+    private ulong? firstHash;
 
-    public TrieLeaf(Page page, int count) => (shared, Length, Count) = (page, page.Bytes.Length, count);
+    public TrieLeaf(Page page) =>
+        (shared, Length, Count) = (page, page.Bytes.Length, PageEntry.CountIn(page.Bytes.Span));
 
     public TrieLeaf(List<PageEntry> entries)
     {
@@ -34,6 +36,12 @@ internal sealed class TrieLeaf : TrieNode
     public int Count { get; private set; }
 
     public int Length { get; private set; }
+
+    /// <summary>Its page, unless it has changed since the last snapshot.</summary>
+    public Page? Shared => shared;
+
+    /// <summary>The hash of its first key.</summary>
+    public ulong FirstHash => firstHash ??= PageTrie.Hash(PageEntry.Read(Bytes).Key.Span);
 
     /// <summary>The entries; valid until the next <see cref="Splice"/>.</summary>
     public ReadOnlyMemory<byte> Bytes => shared?.Bytes ?? owned.AsMemory(0, Length);
@@ -50,6 +58,7 @@ internal sealed class TrieLeaf : TrieNode
     {
         var old = Bytes.Span;
         var size = entry?.Size ?? 0;
+        firstHash = null;
         Length += size - range.Size;
         Count += (entry is null ? 0 : 1) - (range.Size == 0 ? 0 : 1);
 

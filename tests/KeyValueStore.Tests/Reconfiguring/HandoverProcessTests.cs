@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using KeyValueStore.Tests.Linearizability;
+using Mommie.Replication;
+using Mommie.Replication.Backups;
 using Xunit;
 
 namespace KeyValueStore.Tests.Reconfiguring;
@@ -176,22 +178,16 @@ public sealed class HandoverProcessTests(ITestOutputHelper output)
     )
     {
         TestTier.SkipUnlessLong("fills a large store, and measures time");
-        await using var run = await LoadedStore.StartAsync(protocol, output);
-        using var http = new HttpClient { BaseAddress = run.Store.Url };
         var (count, cancel) = ((256 << 20) / valueBytes, TestContext.Current.CancellationToken);
         string ValueOf(int key) => $"{key}".PadRight(valueBytes, 'x');
-        await Parallel.ForAsync(
-            0,
-            count,
-            new ParallelOptions { MaxDegreeOfParallelism = valueBytes > 1000 ? 2 : 256 },
-            async (key, token) =>
-            {
-                while (
-                    !(await http.PutAsync($"large{key}", new StringContent(ValueOf(key)), token)).IsSuccessStatusCode
-                ) { }
-            }
+        using var scratch = new Scratch();
+        await WriteBackupAsync(
+            scratch["backup"],
+            Enumerable.Range(0, count).Select(key => ($"large{key}", ValueOf(key)))
         );
-        await Task.Delay(TimeSpan.FromSeconds(3), cancel);
+        await using var run = await LoadedStore.StartAsync(protocol, output, backup: scratch["backup"]);
+        using var http = new HttpClient { BaseAddress = run.Store.Url };
+        await run.UntilAsync(() => run.Workload.Answered > 3000, "the usual load");
         var (usual, failed) = (run.Store.Replicas.Max(run.Store.ResidentBytes), run.Workload.Failed);
         run.Workload.TakeLongestWait();
 
@@ -208,7 +204,7 @@ public sealed class HandoverProcessTests(ITestOutputHelper output)
         run.Store.Start("r9");
         var (peak, clock) = (0L, Stopwatch.StartNew());
         for (
-            var end = Task.WhenAll(change.ContinueWith(_ => Task.Delay(3000), TaskScheduler.Default).Unwrap(), change);
+            var end = Task.WhenAll(change.ContinueWith(_ => Task.Delay(6000), TaskScheduler.Default).Unwrap(), change);
             !end.IsCompleted;
             await Task.Delay(50, cancel)
         )
@@ -219,13 +215,30 @@ public sealed class HandoverProcessTests(ITestOutputHelper output)
         await change;
         var pause = run.Workload.TakeLongestWait();
         output.WriteLine(
-            $"{protocol}, values of {valueBytes} B: {clock.Elapsed.TotalSeconds - 3:F1} s, longest call {pause.TotalMilliseconds:F0} ms, resident {usual >> 20} MiB, at most {peak >> 20} MiB"
+            $"{protocol}, values of {valueBytes} B: {clock.Elapsed.TotalSeconds - 6:F1} s, longest call {pause.TotalMilliseconds:F0} ms, resident {usual >> 20} MiB, at most {peak >> 20} MiB"
         );
         Assert.Equal(ValueOf(count - 1), (await http.GetStringAsync($"large{count - 1}", cancel)).TrimEnd('\n'));
         await run.VerifyAsync();
         Assert.Equal(failed, run.Workload.Failed);
         Assert.InRange(pause, TimeSpan.Zero, TimeSpan.FromSeconds(1));
         Assert.InRange(peak, 0, usual * 1.5);
+    }
+
+    private static Task<string> WriteBackupAsync(string path, IEnumerable<(string Key, string Value)> entries)
+    {
+        var values = new PagedDictionary<string, string>(Codec.Utf8, Codec.Utf8);
+        foreach (var (key, value) in entries)
+        {
+            values[key] = value;
+        }
+
+        var content = new PinnedSnapshot(1, values.Snapshot());
+        var parts = Enumerable.Range(0, (int)(content.Length >> 20) + 1).Select(part => content.Read((long)part << 20));
+        return BackupFile.WriteAsync(
+            path,
+            new(1, 1, IsFinal: true, content.Length, Format: 2),
+            parts.ToAsyncEnumerable()
+        );
     }
 
     private sealed class LoadedStore : IAsyncDisposable
@@ -244,10 +257,11 @@ public sealed class HandoverProcessTests(ITestOutputHelper output)
         public static async Task<LoadedStore> StartAsync(
             string protocol,
             ITestOutputHelper output,
-            string? assembly = null
+            string? assembly = null,
+            string? backup = null
         )
         {
-            var run = new LoadedStore(new(protocol, canPartition: false, assembly), output);
+            var run = new LoadedStore(new(protocol, canPartition: false, assembly, backup), output);
             await run.Store.WaitForGatewayAsync();
             run.clients = Task.WhenAll(
                 Enumerable.Range(0, 4).Select(i => run.Workload.RunClientAsync(i, run.stop.Token))

@@ -142,6 +142,8 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
             "--deployment",
             "specs/Services/raft.deploy",
             "--encrypt",
+            "--members",
+            "C=3",
             "--restore",
             scratch["rescued.backup"],
             "--addresses",

@@ -138,7 +138,7 @@ let entries: CatalogueEntry list =
             "MOM6042"
             "change needs a new epoch"
             "`keys --update` changes timeouts, batch sizes and delays, addresses and limits. Tokens and write-ahead \
-             logs depend on the rest of a plan, so other changes need new keys: take a backup and restore it."
+             logs depend on the rest of a plan, so other changes need a new epoch: use `mommie reconfigure`, or new keys."
             "mommie keys RaftService.mommie --deployment raft.deploy --members R=5 --update -o keys"
             "operating.md, Changing a cluster"
     ]
