@@ -90,8 +90,12 @@ internal sealed record CallerDirectory(string Location, string Name)
         }
     }
 
+    // Of copies of one chain, the longest is the largest.
     private static Chain? Latest(List<CallerDirectory> all) =>
-        all.Select(caller => Chain.Load(caller.Location)).OfType<Chain>().MaxBy(chain => chain.Links.Count);
+        all.MaxBy(caller =>
+                new FileInfo(Path.Combine(caller.Location, Chain.FileName)) is { Exists: true } file ? file.Length : 0
+            )
+            ?.ReadChain();
 
     // File.Exists is false in another user's directory.
     private static CallerDirectory? Of(string directory) =>
