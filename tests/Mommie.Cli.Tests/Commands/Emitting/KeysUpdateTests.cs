@@ -141,7 +141,7 @@ public sealed class KeysUpdateTests : IDisposable
         );
         Assert.Equal(ExitCode.Input, outcome.Code);
         Assert.Contains("the program is not the Alarm", outcome.Output);
-        Assert.Contains("keys --restore", outcome.Output);
+        Assert.Contains("mommie reconfigure", outcome.Output);
     }
 
     [Fact]
