@@ -31,7 +31,7 @@ internal static class KillSwitch
             var records = host.Replicas.Select(replica => replica.View.Current?.Record).OfType<EpochRecord>().ToList();
             foreach (
                 var step in Enum.GetValues<HandoverStep>()
-                    .Where(step => records.Exists(record => IsAt(record, step, records.Count)))
+                    .Where(step => records.Exists(record => IsAt(record, step)))
             )
             {
                 Fire(FileOf(keys, step));
@@ -41,7 +41,7 @@ internal static class KillSwitch
         }
     }
 
-    private static bool IsAt(EpochRecord record, HandoverStep step, int epochs) =>
+    private static bool IsAt(EpochRecord record, HandoverStep step) =>
         step switch
         {
             HandoverStep.Proposed => record.Departure is not null,
@@ -52,7 +52,8 @@ internal static class KillSwitch
             HandoverStep.Loaded => record.Arrival
                 is { IsLoaded: true, Target.Kind: Mommie.Replication.Epochs.FactKind.Frozen },
             HandoverStep.Sealed => record.Phase == Phase.Sealed,
-            _ => epochs > 1 && record is { Origin: not null, Departure: null },
+            // Each step has a handover of its own, in order.
+            _ => record.Origin is not null && record.Own.Number > (int)step,
         };
 
     private static void Fire(string file)
