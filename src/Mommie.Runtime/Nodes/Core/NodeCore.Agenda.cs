@@ -58,7 +58,7 @@ public abstract partial class NodeCore
     {
         ArgumentNullException.ThrowIfNull(match);
         match.Bind(elements);
-        if (agenda.Count + delayed.Count < MaxBacklog || ReplaysFormat2)
+        if (agenda.Count + delayed.Count < MaxBacklog || !Rules.ChargesJoinsAndCiters)
         {
             Consider(match);
             return;
@@ -93,7 +93,7 @@ public abstract partial class NodeCore
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Account(Match match)
     {
-        if (match.IsJoin && !match.IsQueued && !ReplaysFormat2)
+        if (match.IsJoin && !match.IsQueued && Rules.ChargesJoinsAndCiters)
         {
             AccountJoin(match);
         }
@@ -131,7 +131,8 @@ public abstract partial class NodeCore
     private void DropIdleTimers()
     {
         while (
-            timers.TryPeek(out var next) && (!next.Match.MayBeDueAt(next.Due) || (next.Match.IsGone && !ReplaysFormat2))
+            timers.TryPeek(out var next)
+            && (!next.Match.MayBeDueAt(next.Due) || (next.Match.IsGone && Rules.DropsDeadState))
         )
         {
             timers.Disarm();

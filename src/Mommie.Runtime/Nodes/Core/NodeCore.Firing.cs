@@ -21,7 +21,7 @@ public abstract partial class NodeCore
     internal long Attempt { get; set; }
 
     // What counts towards the limit of one Run.
-    private long Attempts => replaysFormat1 ? firings : firings + undone;
+    private long Attempts => Rules.SkipsUndoneFirings ? firings + undone : firings;
 
     /// <inheritdoc/>
     public bool Run()
@@ -45,7 +45,7 @@ public abstract partial class NodeCore
             {
                 Collector.Collect();
                 DropIdleTimers();
-                if (!ReplaysFormat2)
+                if (Rules.DropsDeadState)
                 {
                     WaitLists.SweepIfDue();
                 }
@@ -106,7 +106,7 @@ public abstract partial class NodeCore
     // After a firing was undone.
     private bool FireAnother(Match match)
     {
-        while (!replaysFormat1)
+        while (Rules.SkipsUndoneFirings)
         {
             match.SkipChosen();
             if (!FindToFire(match))
@@ -135,7 +135,7 @@ public abstract partial class NodeCore
     {
         Undo();
         effects.Begin(isWatched: false);
-        if (!replaysFormat1)
+        if (Rules.SkipsUndoneFirings)
         {
             // No variable has changed in the end. Two failing matches would otherwise wake each other for ever.
             while (changes.Count > 0)

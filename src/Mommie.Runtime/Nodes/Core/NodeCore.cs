@@ -26,6 +26,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     private long cuts;
     private bool isInitialised;
     private bool replaysFormat1;
+    private bool replaysFormat2;
 
     /// <summary>Makes a node.</summary>
     /// <param name="me">The node.</param>
@@ -78,6 +79,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
         set
         {
             replaysFormat1 = value;
+            SelectRules();
             if (!value)
             {
                 foreach (var table in tables.Values)
@@ -95,9 +97,15 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     [EditorBrowsable(EditorBrowsableState.Never)]
     public bool ReplaysFormat2
     {
-        get => field | replaysFormat1;
-        set;
+        get => replaysFormat2 | replaysFormat1;
+        set
+        {
+            replaysFormat2 = value;
+            SelectRules();
+        }
     }
+
+    internal ReplayRules Rules { get; private set; } = ReplayRules.Current;
 
     /// <summary>Set by tests, to compare with a node that has neither tallies nor dormant matches.</summary>
     internal bool HoldsOneByOne { get; set; }
@@ -147,7 +155,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     public Intake DeliverCited(WireStatement statement, Principal citer)
     {
         ArgumentNullException.ThrowIfNull(statement);
-        var payer = ReplaysFormat2 ? statement.Issuer : citer;
+        var payer = Rules.ChargesJoinsAndCiters ? citer : statement.Issuer;
         var intake = TableOf(statement.RecordType)?.Take(statement, cited: true, payer) ?? Intake.NotNeeded;
         return Promises?.Observe(statement, intake) ?? intake;
     }
@@ -297,4 +305,10 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
 
         return lastDuration.Length;
     }
+
+    private void SelectRules() =>
+        Rules =
+            replaysFormat1 ? new(1)
+            : replaysFormat2 ? new(2)
+            : ReplayRules.Current;
 }

@@ -247,7 +247,7 @@ public abstract class Match<TInstance> : Match
         }
         else
         {
-            IsDone = State.HasOneInstance && !IsDelayed && !State.Core.ReplaysFormat2;
+            IsDone = State.HasOneInstance && !IsDelayed && State.Core.Rules.CompactsMatches;
             if (!IsDone || !State.IsCollectable(chosen))
             {
                 State.AddFired(chosen, hash != 0 ? hash : FiredSet<TInstance>.HashOf(chosen));
@@ -287,7 +287,7 @@ public abstract class Match<TInstance> : Match
     /// </summary>
     /// <param name="instance">The instance.</param>
     /// <returns>Whether it has fired.</returns>
-    protected bool IsSpent(TInstance instance) => !State.Core.ReplaysFormat2 && IsFiredAndLive(instance);
+    protected bool IsSpent(TInstance instance) => State.Core.Rules.CompactsMatches && IsFiredAndLive(instance);
 
     /// <summary>Says that an instance is enabled.</summary>
     /// <param name="instance">The instance.</param>

@@ -41,7 +41,7 @@ internal sealed class Collector(NodeCore core)
     internal bool KeepsDeadState { get; set; }
 
     /// <summary>Whether deadness can be judged: INIT may still reset variables, and old logs were written without it.</summary>
-    internal bool IsActive => core.IsInitialised && !core.ReplaysFormat2;
+    internal bool IsActive => core.IsInitialised && core.Rules.DropsDeadState;
 
     internal bool Collects => IsActive && !KeepsDeadState;
 

@@ -56,7 +56,7 @@ public sealed class GroupTable<TRecord, TPart> : IIndex<Held<TRecord>>, ITallyGr
 
     /// <summary>Every group, ordered like <see cref="StatementTable{TRecord}.All"/>.</summary>
     public IReadOnlyCollection<Group<TRecord, TPart>> All =>
-        core.ReplaysFormat2 && isHashed
+        !core.Rules.KeepsArrivalOrder && isHashed
             ? [.. Enumerable.Range(0, groups.Length).Where(at => groups.IsInUse(at)).Select(GroupAt)]
             : ordered.As<Group<TRecord, TPart>>();
 

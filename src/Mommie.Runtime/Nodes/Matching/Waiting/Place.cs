@@ -48,7 +48,7 @@ internal readonly struct Place
 
     /// <summary>Whether the place can be dropped: the match was tried since, or can never fire.</summary>
     internal bool IsStale(NodeCore core) =>
-        !IsCurrent || ((isDormant ? Statement.IsGone : Match.IsGone) && !core.ReplaysFormat2);
+        !IsCurrent || ((isDormant ? Statement.IsGone : Match.IsGone) && core.Rules.DropsDeadState);
 
     /// <summary>Lets the match be tried again, unless it has been since.</summary>
     internal void Wake(NodeCore core)

@@ -64,7 +64,7 @@ internal sealed class ThresholdQueues(NodeCore core, Func<long, long, bool> hold
     internal void Add(int at, Match match, long number)
     {
         ref var queue = ref queues[at];
-        var isOld = core.ReplaysFormat2;
+        var isOld = !core.Rules.KeepsArrivalOrder;
         var priority = new Priority(isLargestFirst ? ~number : number, isOld ? 0 : ++added);
         var place = new Place(match);
         if (isOld || queue.IsEmpty)
@@ -168,7 +168,7 @@ internal sealed class ThresholdQueues(NodeCore core, Func<long, long, bool> hold
 
     private void WakeInOrder()
     {
-        if (woken.Count > 1 && !core.ReplaysFormat2)
+        if (woken.Count > 1 && core.Rules.KeepsArrivalOrder)
         {
             // The order of the keys depends on which have been swept.
             woken.Sort((a, b) => a.Priority.CompareTo(b.Priority));
@@ -208,7 +208,7 @@ internal sealed class ThresholdQueues(NodeCore core, Func<long, long, bool> hold
 
     private void Enqueue(ref ThresholdQueue queue, Place place, Priority priority)
     {
-        var isOld = core.ReplaysFormat2;
+        var isOld = !core.Rules.KeepsArrivalOrder;
         if (queue.HasFirst && (isOld || !queue.First.IsCurrent || priority.CompareTo(queue.FirstPriority) < 0))
         {
             if (queue.First.IsCurrent)
@@ -251,7 +251,7 @@ internal sealed class ThresholdQueues(NodeCore core, Func<long, long, bool> hold
             }
         }
 
-        if (scratch.Count < heap.Count || core.ReplaysFormat2)
+        if (scratch.Count < heap.Count || !core.Rules.KeepsArrivalOrder)
         {
             heap.Clear();
             heap.EnsureCapacity(2 * scratch.Count);

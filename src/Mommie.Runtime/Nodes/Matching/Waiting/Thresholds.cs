@@ -103,7 +103,7 @@ public sealed class Thresholds<TKey> : Waiting
     public void Add(Match match, TKey key, long number)
     {
         ArgumentNullException.ThrowIfNull(match);
-        if (!Core.ReplaysFormat2 && --addsUntilSweep < 0)
+        if (Core.Rules.DropsDeadState && --addsUntilSweep < 0)
         {
             Sweep();
         }
@@ -149,7 +149,7 @@ public sealed class Thresholds<TKey> : Waiting
     private protected override void WakeAll()
     {
         // In old logs several keys are woken in the order of the table.
-        if (entries?.TryCollect() == true && (entries.Keys.Length == 1 || !Core.ReplaysFormat2))
+        if (entries?.TryCollect() == true && (entries.Keys.Length == 1 || Core.Rules.KeepsArrivalOrder))
         {
             foreach (var key in entries.Keys)
             {

@@ -96,7 +96,7 @@ public sealed partial class StatementTable<TRecord>
 
         if (statements.Find(statement, entry) is { } known)
         {
-            if (known.IsRetired && !core.ReplaysFormat2)
+            if (known.IsRetired && core.Rules.IndexesRetire)
             {
                 Revive(known);
             }
@@ -220,7 +220,7 @@ public sealed partial class StatementTable<TRecord>
     {
         DropUnusedIndices();
         held.Group = statements.FirstOf(entry)?.Group;
-        statements.Add(held, entry, mayChain: !core.ReplaysFormat2);
+        statements.Add(held, entry, mayChain: core.Rules.KeepsArrivalOrder);
         ordered.Add(held, held.Arrival = core.NextArrival());
         Charge(held.Envelope, Budgets.Cost(held.Bytes.Length));
         if (!held.IsRetired)

@@ -98,7 +98,7 @@ public sealed partial class StatementTable<TRecord>
     {
         var index = new Index<Held<TRecord>, TKey>(core, said => read(said.Record));
         Follow(index);
-        keepsIndices |= core.ReplaysFormat2;
+        keepsIndices |= !core.Rules.DropsDeadState;
         return index;
     }
 

@@ -43,7 +43,7 @@ public sealed partial class StatementTable<TRecord>
     /// <param name="isLasting">Whether the pattern reads no state: under <see cref="NodeCore.ReplaysFormat1"/> it then filters arrivals.</param>
     public void Retire(int site, Func<Said<TRecord>, bool> condition, bool isLasting)
     {
-        if (core.ReplaysFormat2)
+        if (!core.Rules.IndexesRetire)
         {
             RetireAsFormat2(site, condition, isLasting);
             return;
@@ -75,7 +75,7 @@ public sealed partial class StatementTable<TRecord>
     /// <param name="isLasting">As for <see cref="Retire"/>.</param>
     public void RetireOf(Principal issuer, int site, Func<Said<TRecord>, bool> condition, bool isLasting)
     {
-        if (core.ReplaysFormat2)
+        if (!core.Rules.IndexesRetire)
         {
             RetireAsFormat2(site, condition, isLasting);
         }
@@ -105,7 +105,7 @@ public sealed partial class StatementTable<TRecord>
     )
         where TKey : notnull
     {
-        if (core.ReplaysFormat2)
+        if (!core.Rules.IndexesRetire)
         {
             RetireAsFormat2(site, condition, isLasting);
         }
@@ -235,7 +235,7 @@ public sealed partial class StatementTable<TRecord>
             RetireIf(condition, held);
         }
 
-        if (isLasting && core.ReplaysFormat1)
+        if (isLasting && core.Rules.RetireFiltersArrivals)
         {
             core.Then(() => (filters ??= [])[site] = condition);
         }

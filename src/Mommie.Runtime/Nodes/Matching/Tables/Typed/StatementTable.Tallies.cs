@@ -23,7 +23,7 @@ public sealed partial class StatementTable<TRecord>
         && SharesOwnRecords
         && !KeepsRetired
         && retireIndices.IsEmpty
-        && !core.ReplaysFormat2
+        && core.Rules.CompactsMatches
         && !core.HoldsOneByOne;
 
     // False if the statement has to be held by itself. Its record then has no tally.
@@ -73,7 +73,7 @@ public sealed partial class StatementTable<TRecord>
         if (
             !isPaid
             || core.Witness is not null
-            || core.ReplaysFormat2
+            || !core.Rules.CompactsMatches
             || IsDead(envelope, Unsafe.As<TRecord>(tally.Record))
         )
         {

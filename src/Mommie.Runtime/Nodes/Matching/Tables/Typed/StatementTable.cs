@@ -80,7 +80,7 @@ public sealed partial class StatementTable<TRecord> : StatementTable, ICollectab
         get
         {
             ExpandTallies();
-            return (core.ReplaysFormat2 ? statements.InDictionaryOrder : null) ?? ordered.As<Held<TRecord>>();
+            return (core.Rules.KeepsArrivalOrder ? null : statements.InDictionaryOrder) ?? ordered.As<Held<TRecord>>();
         }
     }
 
