@@ -28,6 +28,7 @@ let private unbounded (model: Model) : Model =
         ExternFree = true
         Faulty = None
         Lies = []
+        MostRestarts = None
         MostDuplicates = None
         Opening = None
     }
@@ -462,6 +463,15 @@ type private Replayer(started: Started, recording: Recording) =
             | Error(Some found) -> at (String.concat "; " found)
             | Error None -> at $"{s.Node} has run its INIT"
 
+    let restart (frontier: State list) (s: Step) : State list =
+        match movesOf StepKind.Restart "" s with
+        | None -> wrong $"FAULTS does not let {s.Node} restart"
+        | Some move ->
+            match successors move frontier (telling.Step(s, [])) with
+            | Ok next -> next
+            | Error(Some found) -> wrong (String.concat "; " found)
+            | Error None -> wrong $"{s.Node} cannot restart here"
+
     /// The states after a step.
     member _.Step(frontier: State list, s: Step) : Result<State list, Reason> =
         try
@@ -474,11 +484,11 @@ type private Replayer(started: Started, recording: Recording) =
             | StepKind.Deliver -> Ok(takeIn frontier s)
             | StepKind.Call -> Ok(arrive frontier s)
             | StepKind.Drop -> Ok(drop frontier s)
+            | StepKind.Restart -> Ok(restart frontier s)
             | StepKind.Lie
-            | StepKind.Restart
             | StepKind.Amnesia
             | StepKind.Crash ->
-                wrong "a trace of a real run has steps of the kinds init, deliver, call, drop and transition"
+                wrong "a trace of a real run has steps of the kinds init, deliver, call, drop, restart and transition"
         with Wrong message ->
             Error
                 {
@@ -570,7 +580,13 @@ let replay
     (before: int -> Started -> State list -> unit)
     (claim: Started -> State -> string option)
     : Result<Result<string list, Refusal>, Diagnostic list> =
-    let plan = Plan.make Set.empty { program with Restarts = [] } (unbounded model)
+    let restarts: Fault list =
+        if recording.Trace.Steps |> List.exists _.Kind.IsRestart then
+            program.Restarts
+        else
+            []
+
+    let plan = Plan.make Set.empty { program with Restarts = restarts } (unbounded model)
 
     if not plan.Problems.IsEmpty then
         Error plan.Problems
@@ -579,6 +595,7 @@ let replay
         | Error problems -> Error problems
         | Ok started ->
             started.Compiler.OneLieForAll <- false
+            started.World.MostRestarts <- System.Int64.MaxValue
 
             match placements started with
             | Error d -> Error [ d ]

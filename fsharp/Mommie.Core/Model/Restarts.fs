@@ -19,6 +19,14 @@ let clausesFor (program: Program) (role: string) : Fault list =
 /// Whether some member of the role may restart.
 let mayRestart (program: Program) (role: string) : bool = not (clausesFor program role).IsEmpty
 
+/// Whether every member of the role may restart, whichever others have. Only then may a running node take the step.
+let restartsFreely (program: Program) (role: string) : bool =
+    program.Restarts
+    |> List.exists (fun clause ->
+        clause.Kind = FaultKind.Restart
+        && clause.AtMost.IsNone
+        && List.contains clause.Role (ancestry program role))
+
 /// Whether a clause of this kind has an AT MOST, so that the state must say who has restarted.
 let isBounded (program: Program) (kind: FaultKind) : bool =
     program.Restarts

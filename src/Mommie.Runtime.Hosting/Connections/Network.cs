@@ -17,7 +17,12 @@ internal sealed class Network(NodeSetup setup, EventLoop loop, Trunks? trunks, H
 {
     private const string Blocked = "the network between them has failed";
 
-    private readonly Identity identity = new(setup.Plan, setup.Self, setup.Log?.Incarnation);
+    // A node that may RESTART acknowledges what is not on its disk, so each of its starts is a new incarnation.
+    private readonly Identity identity = new(
+        setup.Plan,
+        setup.Self,
+        setup.MayRestart(setup.Self) ? null : setup.Log?.Incarnation
+    );
     private readonly Transport transport = new(setup.Channel, loop, setup.Limits.HandshakeTime) { Route = setup.Route };
     private readonly PeerAddresses addresses = new(setup.Directory);
     private readonly LogLimiter refusals = new();

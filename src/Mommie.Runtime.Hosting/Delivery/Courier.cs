@@ -63,6 +63,11 @@ internal sealed class Courier
             evidence,
             rules
         );
+        foreach (var outbox in Outboxes)
+        {
+            outbox.MayRestart = setup.MayRestart(outbox.Verifier);
+        }
+
         settled = Settled;
         tooLong = TooLong;
         attestations = setup.Notary.Attestations;
@@ -113,6 +118,9 @@ internal sealed class Courier
 
     /// <summary>The node needs a statement no more.</summary>
     public void Retire(WireStatement statement) => journal.Retire(statement);
+
+    /// <summary>Retires every publication.</summary>
+    public void EndPromises() => journal.Statements.ToList().ForEach(Retire);
 
     /// <inheritdoc cref="Journal.ChangePromise"/>
     public void ChangePromise(WireStatement statement, PromiseChange change) =>

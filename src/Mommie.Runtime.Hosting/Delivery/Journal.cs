@@ -10,7 +10,7 @@ namespace Mommie.Runtime.Hosting.Delivery;
 
 /// <summary>
 /// What the node has published and not retired. What some verifier is owed stays, however long it is away; of the rest
-/// the newest stay, for verifiers that come back without their memory.
+/// the newest stay, for verifiers that come back without their memory. For a verifier that may RESTART, all stay.
 /// </summary>
 internal sealed class Journal
 {
@@ -110,7 +110,11 @@ internal sealed class Journal
     /// <summary>A verifier is owed a publication no more.</summary>
     public void Settle(Publication publication)
     {
-        if (--publication.Owed > 0 || !publication.IsLive)
+        if (
+            --publication.Owed > 0
+            || !publication.IsLive
+            || Array.Exists(publication.Verifiers, static v => v.MayRestart)
+        )
         {
             return;
         }

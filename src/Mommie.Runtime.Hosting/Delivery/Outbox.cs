@@ -45,6 +45,9 @@ internal sealed class Outbox(
     /// <summary>The incarnation that the acknowledgements are from.</summary>
     public Guid? Incarnation { get; private set; }
 
+    /// <summary>Whether the verifier may RESTART, and then needs every unretired statement again.</summary>
+    public bool MayRestart { get; set; }
+
     /// <summary>How many bytes of statements it is owed.</summary>
     public long OwedBytes { get; private set; }
 

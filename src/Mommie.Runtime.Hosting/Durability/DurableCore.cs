@@ -25,13 +25,17 @@ internal sealed class DurableCore : INodeCore
     private readonly NodeSnapshot snapshot;
     private readonly List<IDurablePart> parts = [];
     private readonly Action<Exception?> written;
+    private readonly Lives? lives;
+    private readonly List<Action> afterRun = [];
     private Compactor? compactor;
     private TimeSpan past;
     private TimeSpan time;
     private TimeSpan noted;
+    private TimeSpan heldUntil = TimeSpan.MinValue;
     private bool isTouched = true;
     private bool isWaiting;
     private bool isStarted;
+    private bool isRunning;
     private int told;
 
     /// <summary>Makes a core with a log.</summary>
@@ -53,6 +57,10 @@ internal sealed class DurableCore : INodeCore
         core = setup.CreateCore(outbound);
         calls = new(core);
         snapshot = new(setup, core, outbound, Guard, calls, parts);
+        if (setup.MayRestart(setup.Self))
+        {
+            parts.Add(lives = new(setup, core.Restartable, Forget));
+        }
     }
 
     /// <summary>Takes what verifiers had acknowledged before an earlier end of the node.</summary>
@@ -121,6 +129,9 @@ internal sealed class DurableCore : INodeCore
     /// <inheritdoc cref="GroupCommit.HasPendingEffects"/>
     public bool HasPendingEffects => commit.HasPendingEffects;
 
+    /// <inheritdoc cref="GroupCommit.IsRelaxed"/>
+    public bool IsRelaxed => commit.IsRelaxed;
+
     /// <summary>Ends recovery early.</summary>
     public CancellationToken Cancellation { private get; set; }
 
@@ -138,10 +149,10 @@ internal sealed class DurableCore : INodeCore
         {
             ChecksEffects = setup.ChecksReplay,
         };
+        core.Restartable?.Prepare(setup.CaptureReset?.Invoke());
         recovery.Play(log, Cancellation);
         RollbackFence.CheckAtStart(setup, Guard);
         outbound.GoLive();
-        Unanswered?.Invoke(calls.All());
         if (recovery.Format < EntryWriter.CurrentFormat)
         {
             // The migration is an entry like any other: until it is flushed, nothing depends on it.
@@ -149,6 +160,8 @@ internal sealed class DurableCore : INodeCore
             commit.Hurry();
         }
 
+        BeginLife();
+        Unanswered?.Invoke(calls.All());
         parts.ForEach(part => part.Recovered());
         if (recovery.Time is { } last)
         {
@@ -187,16 +200,37 @@ internal sealed class DurableCore : INodeCore
     /// <summary>Appends an entry for <see cref="IDurablePart.Replay"/>. It waits for the next flush, or for <see cref="Hurry"/>.</summary>
     public void Log(EntryKind kind, ReadOnlySpan<byte> payload) => commit.Entries.OfPart(kind, payload);
 
+    /// <inheritdoc cref="GroupCommit.Want"/>
+    public void Want() => commit.Want();
+
     /// <inheritdoc cref="ExtensionHost.AfterFlush"/>
-    public void AfterFlush(Action effect) => commit.Then(effect);
+    public void AfterFlush(Action effect)
+    {
+        // The firing that is under way may yet change a STABLE variable.
+        if (isRunning && IsRelaxed)
+        {
+            afterRun.Add(effect);
+        }
+        else
+        {
+            commit.Then(effect);
+        }
+    }
 
     /// <inheritdoc cref="ExtensionHost.Witness"/>
-    public void Witness(long digest) => outbound.Fingerprint.Add(digest);
+    public void Witness(long digest)
+    {
+        outbound.Fingerprint.Add(digest);
+        commit.Want();
+    }
 
     /// <summary>
     /// Others can reach the node again. Until then no delay ends at it: it would take its own absence for a failure of theirs.
     /// </summary>
     public void GoOn() => isWaiting = false;
+
+    /// <summary>Stops the core's clock until a time of the loop.</summary>
+    public void HoldTimers(TimeSpan until) => heldUntil = until;
 
     /// <summary>Notes a message of which the node has kept something.</summary>
     /// <param name="channel">Who an authenticated channel says that it came from; null where there is none.</param>
@@ -242,7 +276,7 @@ internal sealed class DurableCore : INodeCore
             // The snapshot covers the group that is about to be written, and no later one.
             if (compactor.Take(() => Save(isLogged: true)) is { } compact)
             {
-                commit.Then(compact);
+                commit.AfterEntries(compact);
             }
 
             commit.Hurry();
@@ -258,7 +292,13 @@ internal sealed class DurableCore : INodeCore
     public Task DrainAsync()
     {
         NoteTold();
-        return isStarted ? commit.DrainAsync() : Task.CompletedTask;
+        if (!isStarted)
+        {
+            return Task.CompletedTask;
+        }
+
+        lives?.End(commit.Entries);
+        return commit.DrainAsync();
     }
 
     /// <summary>After <see cref="DrainAsync"/>: replaces the log with a snapshot, so that the next start replays nothing.</summary>
@@ -309,7 +349,11 @@ internal sealed class DurableCore : INodeCore
     {
         isTouched = true;
         commit.Entries.Call(call.Bytes.Span, expectsAnswer);
-        commit.Hurry();
+        if (!IsRelaxed)
+        {
+            commit.Hurry();
+        }
+
         core.Call(call.Call);
         calls.Add(call.Call, expectsAnswer);
     }
@@ -338,7 +382,7 @@ internal sealed class DurableCore : INodeCore
     /// <inheritdoc/>
     public void Advance(TimeSpan now)
     {
-        if (isWaiting)
+        if (isWaiting || now < heldUntil)
         {
             past = time - now;
         }
@@ -366,7 +410,11 @@ internal sealed class DurableCore : INodeCore
 
         var before = Emitted;
         var wasTouched = isTouched;
+        isRunning = true;
         isTouched = core.Run();
+        isRunning = false;
+        afterRun.ForEach(commit.Then);
+        afterRun.Clear();
         if (wasTouched)
         {
             calls.Ran(Emitted - before);
@@ -397,6 +445,21 @@ internal sealed class DurableCore : INodeCore
 
     /// <inheritdoc/>
     public string? ApplicationState() => core.ApplicationState();
+
+    private void BeginLife()
+    {
+        lives?.Begin(commit.Entries);
+        if (lives is { IsRelaxed: true })
+        {
+            commit.Relax(core.Restartable!);
+        }
+    }
+
+    private void Forget()
+    {
+        calls.Clear();
+        outbound.EndPromises();
+    }
 
     // The core is saved right after a logged run, so that replay reaches it in the same state.
     private bool RunToRest(int maxRuns)

@@ -1,4 +1,5 @@
 using Mommie.Runtime.Modules.Logs;
+using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime.Hosting.Durability;
 
@@ -6,11 +7,15 @@ namespace Mommie.Runtime.Hosting.Durability;
 /// Lets what a node does to others wait until all that it depends on is on disk. One flush serves everything that has come
 /// together while the one before was under way; the event loop goes on meanwhile.
 /// </summary>
+/// <remarks>Once it is relaxed, an effect depends only on the entries up to the last firing that changed a STABLE variable.</remarks>
 /// <param name="log">The log.</param>
 /// <param name="written">Told after each flush, on the event loop; with the reason where it failed.</param>
 internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
 {
     private const int MostDeferredBytes = 1 << 18;
+
+    // Beyond this, effects wait for the disk even if they need not, which bounds the memory behind a slow flush.
+    private const int MostUnflushedBytes = 1 << 24;
 
     private EntryWriter flushing = new();
     private List<Action> waiting = [];
@@ -20,6 +25,15 @@ internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
     private bool isWriting;
     private bool isUrgent;
     private bool isOver;
+    private IRestartable? relaxed;
+    private long stableChanges;
+
+    // When relaxed: whether effects depend on the entries, and on the group that is being flushed.
+    private bool needsEntries;
+    private bool needsFlushing;
+
+    // When relaxed: whether the entries must be flushed soon, although nothing waits for them.
+    private bool isWanted;
 
     /// <summary>Counts the groups, and adds watermarks to them.</summary>
     public RollbackGuard Guard { get; } = new();
@@ -39,23 +53,48 @@ internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
     /// <summary>The flush that is under way; null if there is none.</summary>
     public Task? Flush => isWriting ? lastWrite : null;
 
-    /// <summary>Does something when all entries so far are on disk, after everything that was to be done before.</summary>
+    /// <summary>Whether effects wait only for changes of STABLE variables.</summary>
+    public bool IsRelaxed => relaxed is not null;
+
+    /// <summary>From now on effects wait only for the entries so far, and for the core's changes of STABLE variables.</summary>
+    public void Relax(IRestartable core)
+    {
+        (relaxed, stableChanges) = (core, core.StableChanges);
+        needsEntries = isUrgent = true;
+    }
+
+    /// <summary>Does something when the entries that it depends on are on disk, after everything that was to be done before.</summary>
     public void Then(Action effect)
     {
         Later(effect);
         isUrgent |= waiting.Count > 0;
     }
 
+    /// <summary>Does something right after the flush of the entries so far, of which there must be some. It delays no effect.</summary>
+    public void AfterEntries(Action action)
+    {
+        waiting.Add(action);
+        isUrgent = true;
+    }
+
+    /// <summary>The entries so far must reach the disk before long.</summary>
+    public void Want() => isWanted = true;
+
     /// <summary>As <see cref="Then"/>, for something that is not worth a flush of its own.</summary>
     public void Later(Action effect)
     {
-        if (!isWriting && waiting.Count == 0 && Entries.IsEmpty)
+        NoteStableChanges();
+        if (relaxed is null ? isWriting || waiting.Count > 0 || !Entries.IsEmpty : needsEntries)
         {
-            effect();
+            waiting.Add(effect);
+        }
+        else if (needsFlushing)
+        {
+            leaving.Add(effect);
         }
         else
         {
-            waiting.Add(effect);
+            effect();
         }
     }
 
@@ -66,6 +105,7 @@ internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
     /// <returns>False where entries are left that wait for <see cref="Hurry"/>.</returns>
     public bool Write()
     {
+        NoteStableChanges();
         if (Entries.IsEmpty || isWriting || isOver)
         {
             return true;
@@ -73,11 +113,12 @@ internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
 
         if (!isUrgent && Entries.Written.Length < MostDeferredBytes)
         {
-            return false;
+            return relaxed is not null && !isWanted;
         }
 
         Guard.AppendTo(Entries);
-        (isWriting, isUrgent) = (true, false);
+        (isWriting, isUrgent, isWanted) = (true, false, false);
+        (needsFlushing, needsEntries) = (needsEntries, false);
         (Entries, flushing) = (flushing, Entries);
         (waiting, leaving) = (leaving, waiting);
         lastCommit = WriteAsync();
@@ -105,6 +146,19 @@ internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
         }
     }
 
+    // A firing follows the entry of its run, in the same turn.
+    private void NoteStableChanges()
+    {
+        if (
+            relaxed is not null
+            && (relaxed.StableChanges != stableChanges || Entries.Written.Length > MostUnflushedBytes)
+        )
+        {
+            stableChanges = relaxed.StableChanges;
+            needsEntries = isUrgent = true;
+        }
+    }
+
     // What follows the flush runs on the event loop again.
     private async Task WriteAsync()
     {
@@ -121,7 +175,7 @@ internal sealed class GroupCommit(IStatementLog log, Action<Exception?> written)
 
             Flushes++;
             flushing.Clear();
-            isWriting = false;
+            isWriting = needsFlushing = false;
             Release(leaving);
             if (Entries.IsEmpty)
             {

@@ -43,6 +43,12 @@ internal sealed class OpenCalls(INodeCore core)
         }
     }
 
+    public void Clear()
+    {
+        waiting.Clear();
+        (waitingCount, taken) = (0, 0);
+    }
+
     public void Abandon()
     {
         taken = 0;

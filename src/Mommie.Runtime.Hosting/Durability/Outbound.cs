@@ -77,6 +77,9 @@ internal sealed class Outbound(INodeHost node, GroupCommit commit) : INodeHost
     /// <summary>Lets go of a statement after all that waits for the disk, which may cite it.</summary>
     public void LetGo(WireStatement statement) => commit.Later(Enqueue(new(EffectKind.Retire, statement, [])));
 
+    /// <summary>At the restart step: stops delivering what the node has published.</summary>
+    public void EndPromises() => Courier!.EndPromises();
+
     /// <summary>Publishes an attestation once its cause is durable.</summary>
     public void Attest(WireStatement attestation) => commit.Then(Enqueue(new(EffectKind.Attest, attestation, [])));
 

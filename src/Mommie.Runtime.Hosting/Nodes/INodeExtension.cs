@@ -23,6 +23,12 @@ internal interface INodeExtension : IDisposable
     /// <summary>Called a few times a second, once the node has recovered.</summary>
     void Beat(TimeSpan now);
 
+    /// <summary>Called in each turn, after the node has fired and before it sends.</summary>
+    void Turned();
+
+    /// <summary>Takes each OUTPUT, once it may leave the node.</summary>
+    void Emitted(NodeCall output);
+
     /// <summary>Takes a report from an authenticated peer.</summary>
     void Receive(Principal peer, ReadOnlySpan<byte> report);
 

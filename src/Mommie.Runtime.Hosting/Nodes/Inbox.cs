@@ -145,7 +145,7 @@ internal sealed class Inbox(
 
     private void Receipt(Link link, Refusal? refusal)
     {
-        if (durable is null)
+        if (durable is null or { IsRelaxed: true })
         {
             courier.Receipt(link, refusal);
         }

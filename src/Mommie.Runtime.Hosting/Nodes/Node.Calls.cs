@@ -62,6 +62,12 @@ internal sealed partial class Node
     {
         Counters.Calls++;
         waitingCalls++;
+        Pass(call, expectsAnswer);
+    }
+
+    /// <summary>Passes on a call that the application's counters and backpressure do not include.</summary>
+    public void Pass(AdmittedCall call, bool expectsAnswer)
+    {
         if (durable is null)
         {
             core.Call(call.Call);
@@ -117,6 +123,7 @@ internal sealed partial class Node
         Counters.Outputs += outputs.Count;
         foreach (var output in outputs)
         {
+            setup.Extension?.Emitted(output);
             Output?.Invoke(output);
         }
 

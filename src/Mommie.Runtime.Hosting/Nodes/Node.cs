@@ -102,6 +102,9 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
     /// <inheritdoc/>
     public RollbackGuard Guard { get; }
 
+    /// <inheritdoc cref="DurableCore.IsRelaxed"/>
+    public bool IsRelaxed => durable?.IsRelaxed == true;
+
     /// <summary>What was counted.</summary>
     public HostCounters Counters { get; }
 
@@ -153,7 +156,8 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
         try
         {
             // These are delivered below, before the entries of this turn are written.
-            durable?.Told(AwaitsConfirmation ? 0 : outputs.Count);
+            var released = outputs.Count;
+            durable?.Told(AwaitsConfirmation ? 0 : released);
             inbox.Resume();
             inbox.Attest();
             core.Advance(loop.Now);
@@ -162,7 +166,10 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
                 loop.Ready(this);
             }
 
+            // An OUTPUT that waits for no flush leaves in the turn that emits it.
+            durable?.Told(AwaitsConfirmation ? 0 : outputs.Count - released);
             Notify();
+            setup.Extension?.Turned();
             courier.Send();
             chunks?.Send();
             Write();

@@ -85,6 +85,9 @@ public sealed record NodeSetup
     /// <summary>A library's additions to the host; null if there are none.</summary>
     internal INodeExtension? Extension { get; init; }
 
+    /// <summary>Called before recovery; returns what empties the application at a restart. Null to use its snapshot.</summary>
+    internal Func<Action>? CaptureReset { get; init; }
+
     /// <summary>The connections of a node that shares its port; null if it listens itself.</summary>
     internal IAcceptor? Acceptor { get; init; }
 
@@ -179,6 +182,11 @@ public sealed record NodeSetup
                 ? $"{Plan.Deployment} is {Plan.Verdict}, and only proved deployments run unless told otherwise"
             : null;
     }
+
+    /// <summary>Whether a principal's node may come back with only its STABLE variables.</summary>
+    internal bool MayRestart(Principal principal) =>
+        Program.RestartingRoles.Count > 0
+        && Plan.Principals.Any(p => p.Name == principal.Name && Program.RestartingRoles.Contains(p.Role));
 
     /// <summary>Adds an empty chunk store, if the deployment needs one and there is none.</summary>
     internal NodeSetup WithContent() =>

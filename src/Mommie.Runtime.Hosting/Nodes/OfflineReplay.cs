@@ -15,6 +15,7 @@ internal static class OfflineReplay
     /// <param name="program">The generated program.</param>
     /// <param name="directory">The node's directory.</param>
     /// <param name="application">Takes the EXTERN calls. Its results need not be those that the log has seen.</param>
+    /// <param name="captureReset">As <see cref="NodeSetup.CaptureReset"/>.</param>
     /// <param name="scratch">An empty directory for a copy of the log, which recovery repairs and compacts.</param>
     /// <param name="read">Reads the core.</param>
     /// <param name="cancellation">Ends the replay early.</param>
@@ -23,6 +24,7 @@ internal static class OfflineReplay
         NodeProgram program,
         NodeDirectory directory,
         object application,
+        Func<Action> captureReset,
         string scratch,
         Func<NodeCore, T> read,
         CancellationToken cancellation
@@ -40,6 +42,7 @@ internal static class OfflineReplay
             Self = new(string.Intern(directory.Name)),
             Notary = new Notary(plan, program.RecordTypes, directory.Name, directory.Keys, long.MaxValue / 2),
             Application = application,
+            CaptureReset = captureReset,
             Log = StatementLog.Open(new LogDirectory(log), owner, mayBegin: false, out var opened, out var error)
                 ? opened
                 : throw new LogException(error),

@@ -20,4 +20,7 @@ internal static partial class OperationLog
 
     [LoggerMessage(83, LogLevel.Information, "{Node} now connects to {Peer} at {Address}, as its updated plan says")]
     public static partial void PeerMoved(ILogger logger, Principal node, Principal peer, string address);
+
+    [LoggerMessage(86, LogLevel.Information, "{Node} did not stop in order, and restarts from its STABLE variables")]
+    public static partial void Restarted(ILogger logger, Principal node);
 }

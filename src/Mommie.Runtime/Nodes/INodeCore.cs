@@ -37,6 +37,9 @@ public interface INodeCore
     /// <summary>The statements held, in arrival order, with the node's own publications that it may still RETIRE.</summary>
     IEnumerable<WireStatement> HeldStatements => [];
 
+    /// <summary>Null unless the node's role may RESTART and its application can be emptied.</summary>
+    internal IRestartable? Restartable => null;
+
     /// <summary>Saves the state of the node and of its application, then does what <see cref="Rebuild"/> does.</summary>
     /// <returns>The snapshot.</returns>
     /// <exception cref="InvalidOperationException">The node takes no snapshots, or <see cref="Run"/> has more to do.</exception>

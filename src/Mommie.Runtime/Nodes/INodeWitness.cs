@@ -21,6 +21,9 @@ public interface INodeWitness
     /// <param name="node">The node.</param>
     /// <param name="input">The input.</param>
     void Dropped(Principal node, string input) { }
+
+    /// <summary>A node has taken the restart step, which only changes variables.</summary>
+    internal void Restarted(NodeFiring step) { }
 }
 
 /// <summary>One firing of a node.</summary>

@@ -63,6 +63,9 @@ public abstract class TraceWitness : INodeWitness
     /// <inheritdoc/>
     public void Dropped(Principal node, string input) => Add("drop", node, input, static _ => { });
 
+    void INodeWitness.Restarted(NodeFiring step) =>
+        Add("restart", step.Node, "", json => Lines.WriteFiring(json, step, []));
+
     /// <summary>Takes the variables that a node starts with.</summary>
     private protected abstract void Begin(IReadOnlyList<(Principal Node, string Name, object Value)> variables);
 

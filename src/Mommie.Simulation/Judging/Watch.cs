@@ -133,6 +133,15 @@ internal sealed class Watch : INodeWitness
     /// <inheritdoc/>
     public void Dropped(Principal node, string input) => Other?.Dropped(node, input);
 
+    void INodeWitness.Restarted(NodeFiring step)
+    {
+        if (Violation is null)
+        {
+            LookAtAll();
+            Other?.Restarted(step);
+        }
+    }
+
     private void Look()
     {
         for (var i = 0; i < isConcerned.Length; i++)

@@ -23,6 +23,12 @@ internal sealed record Happening(Principal Node, WireStatement? Statement, bool 
     /// <summary>Whether the turn ends in a snapshot, which may change the order of later firings.</summary>
     internal bool Rebuilds { get; init; }
 
+    /// <summary>Whether it is the restart step.</summary>
+    internal bool Restarts { get; init; }
+
+    /// <inheritdoc cref="IRestartable.FiringLimit"/>
+    internal int? FiringLimit { get; init; }
+
     /// <summary>Gives it to a core.</summary>
     /// <returns>Whether the core was given something new, or fired.</returns>
     internal bool Give(INodeCore core, Watch watch)
@@ -39,9 +45,15 @@ internal sealed record Happening(Principal Node, WireStatement? Statement, bool 
             return true;
         }
 
+        if (Restarts)
+        {
+            return core.Restartable!.Restart();
+        }
+
         var before = watch.Firings;
         try
         {
+            core.Restartable?.FiringLimit = FiringLimit;
             core.Advance(Time);
             if (!core.Run() && Rebuilds)
             {
@@ -59,9 +71,32 @@ internal sealed record Happening(Principal Node, WireStatement? Statement, bool 
 }
 
 /// <summary>A core that writes down what it is given.</summary>
-internal sealed class TapedCore(INodeCore core, Action<Happening> tape) : CoreAround(core)
+internal sealed class TapedCore(INodeCore core, Action<Happening> tape) : CoreAround(core), INodeCore, IRestartable
 {
     private TimeSpan now;
+
+    /// <summary>Called after each <see cref="Run"/>.</summary>
+    internal Action? Ran { get; init; }
+
+    IRestartable? INodeCore.Restartable => Inner.Restartable is null ? null : this;
+
+    IReadOnlyList<string> IRestartable.StableVariables => Inner.Restartable!.StableVariables;
+
+    long IRestartable.StableChanges => Inner.Restartable!.StableChanges;
+
+    int? IRestartable.FiringLimit
+    {
+        get => Inner.Restartable!.FiringLimit;
+        set => Inner.Restartable!.FiringLimit = value;
+    }
+
+    void IRestartable.Prepare(Action? reset) => Inner.Restartable!.Prepare(reset);
+
+    bool IRestartable.Restart()
+    {
+        tape(new(Me, null, false, null, now) { Restarts = true });
+        return Inner.Restartable!.Restart();
+    }
 
     /// <inheritdoc/>
     public override Intake Deliver(WireStatement statement, bool cited)
@@ -111,7 +146,9 @@ internal sealed class TapedCore(INodeCore core, Action<Happening> tape) : CoreAr
     /// <inheritdoc/>
     public override bool Run()
     {
-        tape(new(Me, null, false, null, now));
-        return base.Run();
+        tape(new(Me, null, false, null, now) { FiringLimit = Inner.Restartable?.FiringLimit });
+        var hasMore = base.Run();
+        Ran?.Invoke();
+        return hasMore;
     }
 }

@@ -35,6 +35,7 @@ internal sealed class Rerun
                 new Host(published)
             );
             ((NodeCore)core).Witness = watch;
+            core.Restartable?.Prepare();
             core.Start(TimeSpan.Zero);
             nodes[me] = core;
             watch.Add(core);

@@ -8,13 +8,17 @@ namespace Mommie.Simulation;
 /// about this core: a firing that a crash can take back has not happened yet. A node that starts again has to be like it,
 /// and to go on like it. The shadow never loads a snapshot, so it is the oracle for those, too.
 /// </summary>
+/// <remarks>
+/// If the node may RESTART, the shadow runs ahead of the disk, up to the next firing that changes a STABLE variable. It never
+/// publishes what has to wait, so a peer that accepts an early release believes something that was never said.
+/// </remarks>
 internal sealed class Shadow
 {
     private readonly INodeCore core;
     private readonly Watch watch;
     private readonly StatementWatch statements;
     private readonly EffectRecorder recorder;
-    private readonly List<(Happening Input, List<object> Effects, bool WasOwed)> waiting = [];
+    private readonly List<Input> waiting = [];
     private readonly List<(ReadOnlyMemory<byte> Bytes, int Groups, List<WireStatement> Believed)> snapshots = [];
     private readonly List<string> outputs = [];
     private List<WireStatement> believedAtSave = [];
@@ -23,6 +27,10 @@ internal sealed class Shadow
     private int told;
     private INodeCore? node;
     private bool isLive = true;
+
+    // Of a node that may RESTART: how many waiting inputs were played whole, and whether this start has flushed anything.
+    private int ahead;
+    private bool hasFlushed;
 
     /// <summary>Starts the shadow of a node.</summary>
     /// <param name="create">Makes a core that is watched.</param>
@@ -33,6 +41,7 @@ internal sealed class Shadow
         (this.watch, this.statements) = (watch, statements);
         recorder = new(null) { Emitted = outputs.Add };
         core = create(recorder);
+        core.Restartable?.Prepare();
         core.Start(TimeSpan.Zero);
     }
 
@@ -43,18 +52,27 @@ internal sealed class Shadow
     internal INodeCore Follow(Func<INodeHost, INodeCore> create, INodeHost host)
     {
         var own = new EffectRecorder(host);
+        var inner = create(own);
+        if (inner.Restartable is { } restartable)
+        {
+            ((NodeCore)inner).Witness = new StableWatch(restartable.StableVariables, NoteFiring);
+        }
+
         return node = new TapedCore(
-            create(own),
+            inner,
             happening =>
             {
                 var wasOwed = happening.Statement is { } statement && statements.Deliver(core.Me, statement);
                 if (isLive)
                 {
-                    waiting.Add((happening, own.Effects = [], wasOwed));
+                    waiting.Add(new(happening, own.Effects = [], wasOwed));
                     believedAtSave = happening.Rebuilds ? statements.BelievedBy(core.Me) : believedAtSave;
                 }
             }
-        );
+        )
+        {
+            Ran = PlayAhead,
+        };
     }
 
     /// <summary>All that the node was given is on its way to the disk.</summary>
@@ -64,7 +82,9 @@ internal sealed class Shadow
     internal void EndFlush()
     {
         groups++;
+        hasFlushed = true;
         Play(flushing);
+        PlayAhead();
     }
 
     /// <summary>The log is about to be replaced by the snapshot that was saved last.</summary>
@@ -101,7 +121,10 @@ internal sealed class Shadow
     internal void Crash()
     {
         isLive = false;
-        statements.Lose(core.Me, waiting.Where(w => w.WasOwed && w.Input.IsNew).Select(w => w.Input.Statement!));
+        statements.Lose(
+            core.Me,
+            waiting.Where(w => w.WasOwed && w.Happening.IsNew).Select(w => w.Happening.Statement!)
+        );
     }
 
     /// <summary>The node starts, and finds so many groups in its log.</summary>
@@ -118,12 +141,20 @@ internal sealed class Shadow
         }
 
         waiting.Clear();
+        (ahead, hasFlushed) = (0, false);
     }
 
     /// <summary>The node has played its log.</summary>
     internal void Recovered()
     {
         isLive = true;
+        if (core.Restartable is { } restartable && groups > 0)
+        {
+            restartable.Restart();
+            statements.Restart(core.Me);
+            told = outputs.Count;
+        }
+
         foreach (var (now, before) in node is null ? [] : StateOf(node).Zip(StateOf(core)))
         {
             if (now != before)
@@ -150,29 +181,82 @@ internal sealed class Shadow
     /// <summary>The node does not keep its duty.</summary>
     internal void Broken(string how) => watch.Broken("DURABLE", $"{core.Me} {how}");
 
+    // Ghosts and counters include the firings that a restart has taken from the log.
     private static IEnumerable<(string Name, string Value)> StateOf(INodeCore core) =>
         [
-            .. core.Variables(),
+            .. core.Variables().Where(v => core.Restartable?.StableVariables.Contains(v.Name) != false),
             ("the state of its application", core.ApplicationState() ?? ""),
             ("its waiting calls", string.Join(", ", core.WaitingCalls)),
-            ("the number of its firings", Show.Text(core.Counters.Firings)),
+            ("the number of its firings", core.Restartable is null ? Show.Text(core.Counters.Firings) : ""),
             ("the number of its statements", Show.Text(core.Counters.Held)),
         ];
 
+    private void NoteFiring(bool changesStable)
+    {
+        if (isLive && waiting[^1] is { ChangesStable: false } turn)
+        {
+            turn.ChangesStable = changesStable;
+            turn.EarlyFirings += changesStable ? 0 : 1;
+        }
+    }
+
+    private void PlayAhead()
+    {
+        if (core.Restartable is null || !hasFlushed || !isLive)
+        {
+            return;
+        }
+
+        for (; ahead < waiting.Count && !waiting[ahead].ChangesStable; ahead++)
+        {
+            Finish(waiting[ahead]);
+        }
+
+        if (ahead < waiting.Count && waiting[ahead] is { Played: null } turn && watch.Violation is null)
+        {
+            recorder.Effects = turn.Played = [];
+            (turn.Happening with { FiringLimit = turn.EarlyFirings }).Give(core, watch);
+            recorder.Effects = null;
+        }
+    }
+
     private void Play(int count)
     {
-        for (var i = 0; i < count && watch.Violation is null; i++)
+        for (var i = ahead; i < count; i++)
         {
-            var (input, effects, _) = waiting[i];
-            recorder.Effects = [];
-            input.Give(core, watch);
-            if (watch.Violation is null && !effects.SequenceEqual(recorder.Effects))
-            {
-                Broken("publishes, retires or emits something else than it would have without its restarts");
-            }
+            Finish(waiting[i]);
         }
 
         waiting.RemoveRange(0, count);
-        flushing = 0;
+        (flushing, ahead) = (0, Math.Max(0, ahead - count));
+    }
+
+    private void Finish(Input input)
+    {
+        if (watch.Violation is not null)
+        {
+            return;
+        }
+
+        recorder.Effects = input.Played ?? [];
+        input.Happening.Give(core, watch);
+        if (watch.Violation is null && !input.Effects.SequenceEqual(recorder.Effects))
+        {
+            Broken("publishes, retires or emits something else than it would have without its restarts");
+        }
+
+        recorder.Effects = null;
+    }
+
+    /// <summary>An input that is not on disk yet.</summary>
+    private sealed record Input(Happening Happening, List<object> Effects, bool WasOwed)
+    {
+        public bool ChangesStable { get; set; }
+
+        /// <summary>The firings of the turn before the first that changes a STABLE variable.</summary>
+        public int EarlyFirings { get; set; }
+
+        /// <summary>The shadow's effects in those, once it has played them.</summary>
+        public List<object>? Played { get; set; }
     }
 }

@@ -27,6 +27,9 @@ internal abstract class CoreAround(INodeCore core) : INodeCore
     /// <inheritdoc/>
     public IEnumerable<WireStatement> HeldStatements => core.HeldStatements;
 
+    /// <summary>The core that does the work.</summary>
+    protected INodeCore Inner => core;
+
     /// <inheritdoc/>
     public void Start(TimeSpan now) => core.Start(now);
 

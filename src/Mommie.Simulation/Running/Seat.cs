@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Security.Cryptography;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Connections;
@@ -16,10 +17,10 @@ internal sealed class Seat
 {
     private readonly Plan plan;
     private readonly Identity identity;
-    private readonly Guid incarnation;
     private readonly Func<NodeLoop> newLoop;
     private readonly Func<NodeLoop, NodeSetup> newSetup;
     private HostLimits limits;
+    private Guid incarnation;
 
     /// <summary>Makes a node. Each start of it has a loop and a setup of its own.</summary>
     internal Seat(Plan plan, Func<NodeLoop, NodeSetup> newSetup, Func<NodeLoop> newLoop, int face, Guid incarnation)
@@ -110,6 +111,11 @@ internal sealed class Seat
     internal void Restart()
     {
         Make();
+        if (Node.Setup.MayRestart(Me))
+        {
+            incarnation = new(SHA256.HashData(incarnation.ToByteArray()).AsSpan(0, 16));
+        }
+
         Node.Start();
         Restarted?.Invoke();
     }

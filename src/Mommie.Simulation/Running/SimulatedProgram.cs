@@ -27,6 +27,9 @@ internal sealed class SimulatedProgram(
     public override bool EvaluatesUntil => program.EvaluatesUntil;
 
     /// <inheritdoc/>
+    public override IReadOnlyList<string> RestartingRoles => program.RestartingRoles;
+
+    /// <inheritdoc/>
     public override INodeCore Create(NodeSetting setting, Principal me, object? application, INodeHost host) =>
         around(own => program.Create(setting, me, application, own), host);
 }

@@ -110,6 +110,22 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
         }
     }
 
+    /// <summary>An honest node takes the restart step: its promises end, and those of others to it are renewed.</summary>
+    internal void Restart(Principal me)
+    {
+        foreach (var statement in published.Keys.Where(s => !retired.Contains(s)))
+        {
+            if (statement.Issuer == me)
+            {
+                Retire(statement);
+            }
+            else if (!isOver && statement.Verifiers.Contains(me) && !unpromised.Contains((statement, me)))
+            {
+                owed.TryAdd((statement, me), null);
+            }
+        }
+    }
+
     /// <summary>What a node believes now.</summary>
     internal List<WireStatement> BelievedBy(Principal me) =>
         [.. believed.Where(b => b.Item2 == me).Select(b => b.Item1)];

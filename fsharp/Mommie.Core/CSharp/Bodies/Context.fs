@@ -192,6 +192,9 @@ type Context(program: Program, sourceFile: string, space: string, runs: bool) =
     member _.Runtime(name: string) =
         if shadowed.Contains name then fullName name else name
 
+    /// The ghost variables that a simulated node keeps, as (role, name). They survive a restart, and cause no flush.
+    member val KeptGhosts: Set<string * string> = Set.empty with get, set
+
     /// The C# name of a RECORD, ENUM or TYPE.
     member _.TypeName(name: string) = types.Get("type " + name, name)
 

@@ -150,6 +150,7 @@ let runningMembers =
         "Statements"
         "Line"
         "HasCalled"
+        "HasChangedStable"
         "Values"
         "Consider"
         "TableOf"

@@ -404,7 +404,7 @@ let startup (cx: Context) (n: Node) (here: Env) (start: CsStatement list) : CsMe
         Method([ "<inheritdoc/>" ], "protected override void Begin()", [ Checked start ])
     ]
 
-/// `Save` and `Undo`, and the fields that hold the variables as they were before a firing. SETs and MAPs keep a journal.
+/// `Save`, `Undo` and `HasChangedStable`, and the fields that hold the variables as they were before a firing. SETs and MAPs keep a journal.
 let rollback (cx: Context) (n: Node) : CsMember list =
     let variables: Variable list = Bodies.variables n
 
@@ -421,6 +421,13 @@ let rollback (cx: Context) (n: Node) : CsMember list =
         | Some(name, _) -> Do(call (Word name) "Undo" [])
         | None -> Assign(current v, Word(saved v))
 
+    let hasChanged (v: Variable) : CsExpr =
+        match owner cx n v with
+        | Some(name, _) -> Member(Word name, "WasWritten")
+        | None -> call (Word(cx.Runtime "NodeCore")) "MayDiffer" [ Word(saved v); current v ]
+
+    let stable: Variable list = variables |> List.filter _.Stable
+
     [
         Method(
             [ "<inheritdoc/>" ],
@@ -428,6 +435,12 @@ let rollback (cx: Context) (n: Node) : CsMember list =
             [ for v in copied -> Assign(Word(saved v), current v) ]
         )
         Method([ "<inheritdoc/>" ], "protected override void Undo()", List.map undo variables)
+        if Restarts.restartsFreely cx.Program n.Role && not stable.IsEmpty then
+            Arrow(
+                [ "<inheritdoc/>" ],
+                "protected override bool HasChangedStable()",
+                stable |> List.map hasChanged |> List.reduce (fun a b -> Infix("||", a, b))
+            )
         for v in copied do
             Plain([], $"private {Printer.printType (cx.Type v.Type)} {saved v} = default!;")
     ]

@@ -46,8 +46,17 @@ let plans (byHand: string list) (p: Program) : Explaining.Entries.TransitionPlan
 /// The files by name, ready to write, and warnings (MOM5105); line ends are `\n`. Errors: MOM5101, something cannot run at a node; MOM5102,
 /// the namespace is none.
 let files (options: Options) (p: Program) : Result<(string * string) list * Diagnostic list, Diagnostic list> =
+    let ghosts: Set<string * string> =
+        set
+            [
+                for n in p.Nodes do
+                    for name in Bodies.ghosts n -> n.Role, name
+            ]
+
     let p = IssuerSets.inProgram (if options.Simulates then Judges.withGhosts p else p)
-    let cx = Context(p, options.SourceFile, options.Namespace, true)
+
+    let cx =
+        Context(p, options.SourceFile, options.Namespace, true, KeptGhosts = ghosts)
 
     if not (Names.isNamespace options.Namespace) then
         cx.Errors.Add(Emit.badNamespace options.Namespace)

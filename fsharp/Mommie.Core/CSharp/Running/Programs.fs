@@ -128,6 +128,14 @@ let declaration (cx: Context) (hash: string) (mayGrow: string list) : CsDeclarat
                 Arrow([ "<inheritdoc/>" ], "public override " + list "string" + " MayGrow", texts mayGrow)
                 if Mommie.Core.Semantics.Untils.existsIn p then
                     Plain([ "<inheritdoc/>" ], "public override bool EvaluatesUntil => true;")
+                match
+                    p.Nodes
+                    |> List.map _.Role
+                    |> List.filter (Mommie.Core.Model.Restarts.restartsFreely p)
+                with
+                | [] -> ()
+                | roles ->
+                    Arrow([ "<inheritdoc/>" ], "public override " + list "string" + " RestartingRoles", texts roles)
                 if hasOpaque then
                     Arrow(
                         [ "<inheritdoc/>" ],

@@ -132,6 +132,20 @@ let private transition (cx: Context) (n: Node) (layout: Layout) (t: Transition) 
             call state "AddStarter" [ Lambda([], New(Named(cx.MatchType(n.Role, t.Name), []), [ Word "this" ])) ]
     ]
 
+let private restarts (cx: Context) (n: Node) : CsExpr list =
+    let names (isWanted: Variable -> bool) : CsExpr =
+        CollectionOf
+            [
+                for v in List.filter isWanted (Bodies.variables n) -> One(Word(Names.quote v.Name))
+            ]
+
+    let isGhost (v: Variable) : bool = cx.KeptGhosts.Contains(n.Role, v.Name)
+
+    [
+        if Restarts.restartsFreely cx.Program n.Role then
+            call state "AllowRestarts" [ names _.Stable; names isGhost ]
+    ]
+
 /// Declares the variables, outputs, transitions and application of a node.
 let declarations (cx: Context) (n: Node) (layout: Layout) (hasHandWritten: bool) : CsStatement list =
     let parts: CsExpr list =
@@ -139,6 +153,7 @@ let declarations (cx: Context) (n: Node) (layout: Layout) (hasHandWritten: bool)
         @ List.map (output cx) n.Outputs
         @ List.collect (transition cx n layout) n.Transitions
         @ application cx n hasHandWritten
+        @ restarts cx n
 
     Declare(Named("var", []), "state", Word "base.DeclareState()")
     :: List.map Do parts

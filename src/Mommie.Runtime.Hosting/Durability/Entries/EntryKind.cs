@@ -62,4 +62,7 @@ internal enum EntryKind : byte
 
     /// <summary>An entry of the node's extension.</summary>
     Extension = 24,
+
+    /// <summary>A start, an orderly stop or a restart step of a node that may RESTART.</summary>
+    Life = 25,
 }

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
-using System.Security.Cryptography;
 using System.Text;
+using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime.Hosting.Durability;
@@ -62,11 +62,10 @@ internal sealed class Fingerprint
             return null;
         }
 
-        Span<byte> whole = stackalloc byte[SHA256.HashSizeInBytes];
-        SHA256.HashData(added.WrittenSpan, whole);
+        var digest = ShortHash.Prefix(added.WrittenSpan);
         added = added.Capacity > KeptSize ? new() : added;
         added.ResetWrittenCount();
-        return BinaryPrimitives.ReadUInt64LittleEndian(whole);
+        return digest;
     }
 
     private void Add(char what, int number)

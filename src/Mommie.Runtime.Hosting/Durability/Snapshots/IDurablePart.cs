@@ -20,6 +20,9 @@ internal enum SectionKind : byte
 
     /// <summary>The revision of the plan.</summary>
     Revisions = 6,
+
+    /// <summary>Whether a node that may RESTART has stopped in order.</summary>
+    Lives = 7,
 }
 
 /// <summary>State of the host with a section of its own in snapshots, and perhaps WAL entries. Called on the event loop.</summary>

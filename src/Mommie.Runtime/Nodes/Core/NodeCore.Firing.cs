@@ -26,8 +26,8 @@ public abstract partial class NodeCore
     /// <inheritdoc/>
     public bool Run()
     {
-        var last = Attempts + MaxFirings;
-        if (!isInitialised)
+        var (last, pause) = (Attempts + MaxFirings, firings + firingLimit ?? long.MaxValue);
+        if (!isInitialised && firings < pause)
         {
             isInitialised = true;
             if (!Fire(null))
@@ -40,6 +40,11 @@ public abstract partial class NodeCore
 
         while (Attempts < last)
         {
+            if (firings >= pause)
+            {
+                return true;
+            }
+
             Settle();
             if (agenda.Count == 0)
             {
@@ -183,6 +188,7 @@ public abstract partial class NodeCore
         }
 
         firings++;
+        stableChanges += HasChangedStable() ? 1 : 0;
         Collector.NoteFiring();
         if (Witness is not null)
         {

@@ -30,6 +30,8 @@ public sealed class CallQueue(NodeCore core)
     /// <summary>Adds a call without offering it.</summary>
     internal void Append(NodeCall call) => waiting.AddLast(new PendingCall(this, call));
 
+    internal void Clear() => waiting.Clear();
+
     /// <summary>Offers the first call, which has no matches at present.</summary>
     internal void Reopen()
     {

@@ -43,6 +43,8 @@ public abstract class TransitionState
     internal abstract void EndTurn();
 
     internal abstract void ForgetDeadlines();
+
+    internal abstract void ForgetFired();
 }
 
 /// <summary>What the matches of one transition share, with the instances that have fired.</summary>
@@ -110,6 +112,8 @@ public sealed class Transition<TInstance>(NodeCore core, string name, int line, 
     }
 
     internal override void ForgetDeadlines() => Deadlines = null;
+
+    internal override void ForgetFired() => Fired.RemoveWhere(static _ => true);
 
     internal override void EndTurn() => (Chosen, Skipped) = (default, null);
 

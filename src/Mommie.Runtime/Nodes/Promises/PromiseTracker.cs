@@ -44,6 +44,8 @@ internal sealed class PromiseTracker(NodeCore core, INodeHost host) : INodeHost
 
     internal void Register(IUntilSite site) => sites.Add(site);
 
+    internal void Clear() => byStatement.Keys.ToList().ForEach(Forget);
+
     /// <summary>Counts a statement that was delivered to the core, and has been judged by it.</summary>
     internal Intake Observe(WireStatement statement, Intake intake) =>
         intake is Intake.Held or Intake.NotNeeded && Observe(statement) && intake == Intake.NotNeeded

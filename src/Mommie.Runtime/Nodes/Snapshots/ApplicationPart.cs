@@ -62,6 +62,30 @@ internal sealed record ApplicationPart(object? Application, VariablePart? Pair, 
             ),
         };
 
+    /// <summary>Returns what puts the application back into its present state.</summary>
+    internal Action CaptureReset(PrincipalTable principals)
+    {
+        switch (Application)
+        {
+            case null:
+                return static () => { };
+            case ISnapshotable application:
+                var state = application.Save();
+                return () => application.Load(state);
+            case StandIn standIn:
+                var writer = SnapshotFormat.Writer(principals);
+                standIn.WriteState(writer);
+                var bytes = writer.ToArray();
+                return () =>
+                {
+                    var reader = SnapshotFormat.Reader(bytes, principals);
+                    standIn.TryLoadState(ref reader);
+                };
+            default:
+                return Pair!.Capture();
+        }
+    }
+
     private static Format<PagedValue> Pages(ChunkStore? chunks) =>
         chunks is null ? Inline : new ChunkedFormat<PagedValue>(nameof(ISnapshotable), Inline, chunks);
 

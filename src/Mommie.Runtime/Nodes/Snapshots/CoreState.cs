@@ -20,6 +20,15 @@ public sealed class CoreState
 
     internal ApplicationPart Application { get; private set; } = ApplicationPart.Stateless;
 
+    /// <summary>Null unless the node's role may RESTART.</summary>
+    internal RestartClause? Restarts { get; private set; }
+
+    /// <summary>Declares that the node may take the restart step.</summary>
+    /// <param name="stable">The names of its STABLE variables.</param>
+    /// <param name="ghosts">Those of the ghost variables that it keeps in a simulation.</param>
+    public void AllowRestarts(IReadOnlyList<string> stable, IReadOnlyList<string> ghosts) =>
+        Restarts = new(stable, ghosts);
+
     /// <summary>Declares a variable.</summary>
     /// <typeparam name="T">Its type.</typeparam>
     /// <param name="name">Its name in the program.</param>

@@ -13,6 +13,9 @@ internal abstract class VariablePart(string name)
 
     /// <summary>Gives the variable the value that a loaded node would have.</summary>
     internal abstract void Normalise(Normaliser normaliser);
+
+    /// <summary>Returns what gives the variable its present value again.</summary>
+    internal abstract Action Capture();
 }
 
 internal sealed class VariablePart<T>(string name, Format<T> format, Func<T> read, Action<T> assign)
@@ -33,4 +36,10 @@ internal sealed class VariablePart<T>(string name, Format<T> format, Func<T> rea
     }
 
     internal override void Normalise(Normaliser normaliser) => assign(normaliser.Normalise(format, read()));
+
+    internal override Action Capture()
+    {
+        var value = read();
+        return () => assign(value);
+    }
 }

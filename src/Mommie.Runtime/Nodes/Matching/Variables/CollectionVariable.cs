@@ -17,6 +17,9 @@ public abstract class CollectionVariable
 
     private protected CollectionVariable(NodeCore core, Waits changes) => (this.core, this.changes) = (core, changes);
 
+    /// <summary>Whether the present firing has written to the variable.</summary>
+    public bool WasWritten => HasJournal;
+
     private protected bool HasJournal => attempt == core.Attempt;
 
     /// <summary>Gives the variable the value that it had before the firing. Values that have escaped stay as they are.</summary>
