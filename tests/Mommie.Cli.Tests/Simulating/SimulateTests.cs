@@ -16,6 +16,8 @@ public sealed class SimulateTests
 
     private const string SmallPbft = "batchSize = 2;|period = 2;|window = 4;";
 
+    private const string SmallRaft2 = "batch = 2;|period = 3;|keep = 0;|backlog = 1;|span = 2;";
+
     private static string Steps => TestTier.Size("3000", "10000000");
 
     /// <summary>Programs under proved deployments: all of them where the run is a long one.</summary>
@@ -41,6 +43,8 @@ public sealed class SimulateTests
             some.Add("Register/RegisterMasking", "hmac", "", "--check Genuine");
             some.Add("Services/PbftService", "pbft", SmallPbft, "");
             some.Add("Services/RaftService", "raft", "batch = 2;|keep = 0;|backlog = 1;", "");
+            some.Add("Services/PbftService2", "pbft2", SmallPbft + "|span = 2;", "--log-mode group");
+            some.Add("Services/RaftService2", "raft2", SmallRaft2, "--log-mode group");
             some.Add("TwoPhase/TwoPhase", "channels", "", "--members RM=3 --check Consistent --check OnlyIfAllYes");
             return some;
         }

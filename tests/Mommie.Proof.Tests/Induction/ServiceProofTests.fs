@@ -2,6 +2,7 @@
 module Mommie.Proof.Tests.Induction.ServiceProofTests
 
 open System.IO
+open System.Text.RegularExpressions
 open Expecto
 open Mommie.Induction.Outcome
 open Mommie.Proof.Tests
@@ -27,6 +28,17 @@ let private claims: (string * string list) list =
             "ExactlyOnce"
         ]
         "PbftService", [ "Agreement"; "Locked"; "Validity"; "ExactlyOnce" ]
+        "RaftService2",
+        [
+            "ElectionSafety"
+            "Agreement"
+            "LeaderCompleteness"
+            "Validity"
+            "SameState"
+            "ExactlyOnce"
+            "FreshReads"
+        ]
+        "PbftService2", [ "Agreement"; "Locked"; "Validity"; "ExactlyOnce"; "FreshStamps" ]
     ]
 
 /// Each bug, its edit, and the lemma and step whose obligation it leaves open.
@@ -73,6 +85,58 @@ let private pbftBugs: (string * (string * string) * (string * string)) list =
         "the lowest view of a slot", ("MAX({ GET(m, n, -1)", "MIN({ GET(m, n, -1)"), ("LocksCover", "AnnounceNewView")
     ]
 
+let private raft2Bugs: (string * (string * string) * (string * string)) list =
+    [
+        "counting an entry that is not stored", ("i <= storedIndex() && 1 +", "1 +"), ("Decided", "Commit")
+        "a read index without a commit in the term", (" && termAt(applied) == term }", " }"), ("Indices", "Attest")
+        "a read without a majority",
+        ("ANDWHEN [R >= majority(), ME, NOONE] Witness", "ANDWHEN [R >= 1, ME, NOONE] Witness"),
+        ("Served", "Confirm")
+        "a read that accepts an earlier round", (" && x.n >= asking", ""), ("Served", "Confirm")
+    ]
+
+/// Every STABLE variable, in the order of its program, with the role and a lemma that its loss in a restart breaks.
+let private stableVariables: (string * (string * string * string) list) list =
+    [
+        "RaftService2",
+        [
+            "Client", "reserved", "Asked"
+            "Replica", "term", "VotesArePast"
+            "Replica", "voted", "VotesArePast"
+            "Replica", "round", "Polls"
+            "Replica", "stored", "Shape"
+            "Replica", "base", "Progress"
+            "Replica", "baseTerm", "OnBranch"
+            "Replica", "matched", "Tops"
+            "Replica", "image", "Shape"
+            "Replica", "reserved", "Probes"
+        ]
+        "PbftService2", [ "Client", "reserved", "Reserved" ]
+    ]
+
+let private holds (service: string) (lemma: string, step: string) (program: string) : bool =
+    let aids =
+        { aidsOf service with
+            Only = Some((=) step)
+        }
+
+    let result =
+        Attempts.check aids (Attempts.combined program (read $"{service}.proof")) [ lemma ]
+
+    (List.exactlyOne result.Obligations).Status.IsHolds
+
+let private volatileTest (service: string) (index: int) (role: string, variable: string, lemma: string) : Test =
+    test $"{service} with a volatile {role}.{variable}" {
+        Tier.longUnless (variable = "voted")
+        let text = read $"{service}.mommie"
+        let declarations = Regex.Matches(text, @"STABLE VAR \S+ (\w+)")
+        Expect.equal declarations.Count (Map.ofList stableVariables).[service].Length "every variable is listed"
+        Expect.equal declarations[index].Groups[1].Value variable "the variable"
+        let holds = holds service (lemma, $"{role}.RESTART")
+        Expect.isTrue (holds text) "when it is STABLE"
+        Expect.isFalse (holds (text.Remove(declarations[index].Index, "STABLE ".Length))) "when it is volatile"
+    }
+
 let private bugTest
     (service: string)
     (bug: string, (right: string, wrong: string), (lemma: string, step: string))
@@ -81,18 +145,7 @@ let private bugTest
         Tier.longUnless (bug = "ignored locks")
         let text = (read $"{service}.mommie").ReplaceLineEndings "\n"
         Expect.equal (text.Split right).Length 2 "the edit applies once"
-
-        let holds (program: string) : bool =
-            let aids =
-                { aidsOf service with
-                    Only = Some((=) $"Replica.{step}")
-                }
-
-            let result =
-                Attempts.check aids (Attempts.combined program (read $"{service}.proof")) [ lemma ]
-
-            (List.exactlyOne result.Obligations).Status.IsHolds
-
+        let holds = holds service (lemma, $"Replica.{step}")
         Expect.isTrue (holds text) "without the bug"
         Expect.isFalse (holds (text.Replace(right, wrong))) "with the bug"
     }
@@ -114,7 +167,12 @@ let tests: Test =
             testList
                 "seeded bugs"
                 (List.map (bugTest "RaftService") raftBugs
-                 @ List.map (bugTest "PbftService") pbftBugs)
+                 @ List.map (bugTest "PbftService") pbftBugs
+                 @ List.map (bugTest "RaftService2") raft2Bugs)
+            testList
+                "STABLE variables"
+                (stableVariables
+                 |> List.collect (fun (service, all) -> List.mapi (volatileTest service) all))
             testList
                 "seeds"
                 [

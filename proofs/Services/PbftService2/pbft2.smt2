@@ -1,0 +1,7842 @@
+; PbftService2, deployment pbft2: every text that the solver was given.
+; A text has two answers: its premises alone, then with the negated claim.
+; obligations.json says whose they are.
+
+; ==== COVER-68e4bb9e: Request, Submit
+; COVER: every pair of an issuer and a verifier of Request has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies line.authentication.1))
+(reset)
+; COVER: every pair of an issuer and a verifier of Request has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies line.authentication.1 negated-claim))
+
+; ==== COVER-fc726c7c: Request, Submit
+(reset)
+; COVER: every auditor of Request has a line under [Non-repudiation] or [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i a t) covered)))
+(assert (=> line.non-repudiation.1 (=> (non-repudiation.1 i a t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors applies line.authentication.1 line.non-repudiation.1))
+(reset)
+; COVER: every auditor of Request has a line under [Non-repudiation] or [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i a t) covered)))
+(assert (=> line.non-repudiation.1 (=> (non-repudiation.1 i a t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors applies line.authentication.1 line.non-repudiation.1 negated-claim))
+
+; ==== COVER-27868e8f: Prepare, Propose
+(reset)
+; COVER: every pair of an issuer and a verifier of Prepare has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2))
+(reset)
+; COVER: every pair of an issuer and a verifier of Prepare has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2 negated-claim))
+
+; ==== COVER-a48366f7: Prepare, Propose
+(reset)
+; COVER: every auditor of Prepare has a line under [Non-repudiation] or [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i a t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i a t) covered)))
+(assert (=> line.non-repudiation.1 (=> (non-repudiation.1 i a t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors applies line.authentication.1 line.authentication.2 line.non-repudiation.1))
+(reset)
+; COVER: every auditor of Prepare has a line under [Non-repudiation] or [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i a t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i a t) covered)))
+(assert (=> line.non-repudiation.1 (=> (non-repudiation.1 i a t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors applies line.authentication.1 line.authentication.2 line.non-repudiation.1 negated-claim))
+
+; ==== COVER-7d1425fc: Reply, Execute
+(reset)
+; COVER: every pair of an issuer and a verifier of Reply has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2))
+(reset)
+; COVER: every pair of an issuer and a verifier of Reply has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2 negated-claim))
+
+; ==== COVER-2e3ed821: Forward, ForwardRequest
+(reset)
+; COVER: every pair of an issuer and a verifier of Forward has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2))
+(reset)
+; COVER: every pair of an issuer and a verifier of Forward has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2 negated-claim))
+
+; ==== COVER-f86eafc5: ViewChange, Leave
+(reset)
+; COVER: every pair of an issuer and a verifier of ViewChange has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2))
+(reset)
+; COVER: every pair of an issuer and a verifier of ViewChange has a line under [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i n t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i n t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies line.authentication.1 line.authentication.2 negated-claim))
+
+; ==== COVER-39bcbd89: ViewChange, Leave
+(reset)
+; COVER: every auditor of ViewChange has a line under [Non-repudiation] or [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i a t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i a t) covered)))
+(assert (=> line.non-repudiation.1 (=> (non-repudiation.1 i a t) covered)))
+(assert (=> negated-claim (not covered)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors applies line.authentication.1 line.authentication.2 line.non-repudiation.1))
+(reset)
+; COVER: every auditor of ViewChange has a line under [Non-repudiation] or [Authentication]
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun covered () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> line.authentication.1 (=> (authentication.1 i a t) covered)))
+(assert (=> line.authentication.2 (=> (authentication.2 i a t) covered)))
+(assert (=> line.non-repudiation.1 (=> (non-repudiation.1 i a t) covered)))
+(assert (=> negated-claim (not covered)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors applies line.authentication.1 line.authentication.2 line.non-repudiation.1 negated-claim))
+
+; ==== BIND-96b064cd: Request, Submit
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.1 mac.SHA-256))
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.1 mac.SHA-256 negated-claim))
+
+; ==== BIND-44db703f: Request, Submit
+(reset)
+; BIND: a token of ED25519 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun collisions.SHA-512 () Bool) ; SHA-512 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.token one-token))
+(assert (=> collisions.SHA-512 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors applies given.token line.non-repudiation.1 collisions.SHA-512))
+(reset)
+; BIND: a token of ED25519 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun collisions.SHA-512 () Bool) ; SHA-512 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.token one-token))
+(assert (=> collisions.SHA-512 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors applies given.token line.non-repudiation.1 collisions.SHA-512 negated-claim))
+
+; ==== BIND-06185acd: Prepare, Propose
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.2 mac.SHA-256))
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.2 mac.SHA-256 negated-claim))
+
+; ==== BIND-5d44fa14: Prepare, Propose
+(reset)
+; BIND: a token of ED25519 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun collisions.SHA-512 () Bool) ; SHA-512 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.token one-token))
+(assert (=> collisions.SHA-512 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors applies given.token line.non-repudiation.1 collisions.SHA-512))
+(reset)
+; BIND: a token of ED25519 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun collisions.SHA-512 () Bool) ; SHA-512 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.token one-token))
+(assert (=> collisions.SHA-512 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors applies given.token line.non-repudiation.1 collisions.SHA-512 negated-claim))
+
+; ==== BIND-4a116f33: Reply, Execute
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.1 mac.SHA-256))
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.1 mac.SHA-256 negated-claim))
+
+; ==== BIND-6df6986b: Forward, ForwardRequest
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.2 mac.SHA-256))
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.2 mac.SHA-256 negated-claim))
+
+; ==== BIND-1fbb0557: ViewChange, Leave
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.2 mac.SHA-256))
+(reset)
+; BIND: a token of HMAC-SHA256 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.token one-token))
+(assert (=> mac.SHA-256 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies given.token line.authentication.2 mac.SHA-256 negated-claim))
+
+; ==== BIND-73f74482: ViewChange, Leave
+(reset)
+; BIND: a token of ED25519 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun collisions.SHA-512 () Bool) ; SHA-512 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.token one-token))
+(assert (=> collisions.SHA-512 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors applies given.token line.non-repudiation.1 collisions.SHA-512))
+(reset)
+; BIND: a token of ED25519 fits one payload only: program, deployment, epoch, issuer, V, A, record type and content
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-sort Program 0)
+(declare-sort Deployment 0)
+(declare-sort Epoch 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun a () Principal)
+(declare-fun s () Principal)
+(declare-fun one-token () Bool)
+(declare-fun one.program () Program)
+(declare-fun other.program () Program)
+(declare-fun one.deployment () Deployment)
+(declare-fun other.deployment () Deployment)
+(declare-fun one.epoch () Epoch)
+(declare-fun other.epoch () Epoch)
+(declare-fun one.issuer () Principal)
+(declare-fun other.issuer () Principal)
+(declare-fun one.V () Group)
+(declare-fun other.V () Group)
+(declare-fun one.A () Group)
+(declare-fun other.A () Group)
+(declare-fun one.type () RecordType)
+(declare-fun other.type () RecordType)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.token () Bool) ; one token verifies for two payloads
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun collisions.SHA-512 () Bool) ; SHA-512 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.token one-token))
+(assert (=> collisions.SHA-512 (=> one-token (and (= one.program other.program) (= one.deployment other.deployment) (= one.epoch other.epoch) (= one.issuer other.issuer) (= one.V other.V) (= one.A other.A) (= one.type other.type) (= one.content other.content)))))
+(assert (=> negated-claim (or (not (= one.program other.program)) (not (= one.deployment other.deployment)) (not (= one.epoch other.epoch)) (not (= one.issuer other.issuer)) (not (= one.V other.V)) (not (= one.A other.A)) (not (= one.type other.type)) (not (= one.content other.content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors applies given.token line.non-repudiation.1 collisions.SHA-512 negated-claim))
+
+; ==== KEYS-c4db7855: Request, Submit
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-1e3f15fe: Request, Submit
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.ED25519 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.ED25519 honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-2b7f4895: Prepare, Propose
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.2 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.2 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-36eaac09: Prepare, Propose
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.ED25519 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.ED25519 honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-f161d0a3: Reply, Execute
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-2d78e203: Forward, ForwardRequest
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Forward, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.2 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Forward, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.2 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-cb735457: ViewChange, Leave
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for ViewChange, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.2 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for ViewChange, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.authentication.2 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart negated-claim))
+
+; ==== KEYS-939e49e7: ViewChange, Leave
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for ViewChange, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (or (= w slot.principal1) (= w i)) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.ED25519 honest-tokens keys-apart))
+(reset)
+; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for ViewChange, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun elsewhere () Bool)
+(declare-fun other-mechanism () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (or (= w slot.principal1) (= w i)) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (not elsewhere)))
+(assert (=> keys-apart (not other-mechanism)))
+(assert (=> negated-claim (or network.1 forged.1 (and copied.1 (not (= from.1 i))) elsewhere other-mechanism)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.ED25519 honest-tokens keys-apart negated-claim))
+
+; ==== VERIFY-22f14c47: Request, Submit
+(reset)
+; VERIFY: Request of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> line.authentication.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.1))
+(reset)
+; VERIFY: Request of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> line.authentication.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.1 negated-claim))
+
+; ==== VERIFY-92e6b999: Request, Submit
+(reset)
+; VERIFY: Request of an honest issuer is accepted as auditable by every honest verifier by ED25519
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies auditors given.auditor line.non-repudiation.1))
+(reset)
+; VERIFY: Request of an honest issuer is accepted as auditable by every honest verifier by ED25519
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies auditors given.auditor line.non-repudiation.1 negated-claim))
+
+; ==== VERIFY-b33b451b: Prepare, Propose
+(reset)
+; VERIFY: Prepare of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> line.authentication.2 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.2))
+(reset)
+; VERIFY: Prepare of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> line.authentication.2 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.2 negated-claim))
+
+; ==== VERIFY-d46036ee: Prepare, Propose
+(reset)
+; VERIFY: Prepare of an honest issuer is accepted as auditable by every honest verifier by ED25519
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies auditors given.auditor line.non-repudiation.1))
+(reset)
+; VERIFY: Prepare of an honest issuer is accepted as auditable by every honest verifier by ED25519
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies auditors given.auditor line.non-repudiation.1 negated-claim))
+
+; ==== VERIFY-b46e72a9: Reply, Execute
+(reset)
+; VERIFY: Reply of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> line.authentication.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.1))
+(reset)
+; VERIFY: Reply of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> line.authentication.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.1 negated-claim))
+
+; ==== VERIFY-18c9eed5: Forward, ForwardRequest
+(reset)
+; VERIFY: Forward of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> line.authentication.2 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.2))
+(reset)
+; VERIFY: Forward of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> line.authentication.2 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.2 negated-claim))
+
+; ==== VERIFY-ffb16231: ViewChange, Leave
+(reset)
+; VERIFY: ViewChange of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> line.authentication.2 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.2))
+(reset)
+; VERIFY: ViewChange of an honest issuer is accepted by every honest verifier by HMAC-SHA256
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> line.authentication.2 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies line.authentication.2 negated-claim))
+
+; ==== VERIFY-74369450: ViewChange, Leave
+(reset)
+; VERIFY: ViewChange of an honest issuer is accepted as auditable by every honest verifier by ED25519
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies auditors given.auditor line.non-repudiation.1))
+(reset)
+; VERIFY: ViewChange of an honest issuer is accepted as auditable by every honest verifier by ED25519
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepted () Bool)
+(declare-fun a () Principal)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement for the receiver, and all of it arrives
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun given.auditor () Bool) ; the statement names the auditor
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (and (published i V A t content) (in n V))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> given.auditor (in a A)))
+(assert (=> line.non-repudiation.1 (=> (published i V A t content) accepted)))
+(assert (=> negated-claim (not accepted)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n given.published applies auditors given.auditor line.non-repudiation.1 negated-claim))
+
+; ==== AUTHENTIC-b9ce6fe5: Request, Submit
+(reset)
+; AUTHENTIC: an honest receiver accepts Request as from an honest member of C by HMAC-SHA256 only if that one published exactly it, for that receiver
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens))
+(reset)
+; AUTHENTIC: an honest receiver accepts Request as from an honest member of C by HMAC-SHA256 only if that one published exactly it, for that receiver
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens negated-claim))
+
+; ==== AUTHENTIC-436aca75: Prepare, Propose
+(reset)
+; AUTHENTIC: an honest receiver accepts Prepare as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens))
+(reset)
+; AUTHENTIC: an honest receiver accepts Prepare as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens negated-claim))
+
+; ==== AUTHENTIC-ead8cf5b: Reply, Execute
+(reset)
+; AUTHENTIC: an honest receiver accepts Reply as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens))
+(reset)
+; AUTHENTIC: an honest receiver accepts Reply as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.1 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.1 (not network.1)))
+(assert (=> line.authentication.1 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.1 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens negated-claim))
+
+; ==== AUTHENTIC-260ea003: Forward, ForwardRequest
+(reset)
+; AUTHENTIC: an honest receiver accepts Forward as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens))
+(reset)
+; AUTHENTIC: an honest receiver accepts Forward as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens negated-claim))
+
+; ==== AUTHENTIC-c11fe5cf: ViewChange, Leave
+(reset)
+; AUTHENTIC: an honest receiver accepts ViewChange as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens))
+(reset)
+; AUTHENTIC: an honest receiver accepts ViewChange as from an honest member of R by HMAC-SHA256 only if that one published exactly it, for that receiver
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun unforgeable.HMAC-SHA256 () Bool) ; tokens of HMAC-SHA256 (hash SHA-256) cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> applies (authentication.2 i n t)))
+(assert (=> given.intended (in n V)))
+(assert (=> unforgeable.HMAC-SHA256 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.authentication.2 (not network.1)))
+(assert (=> line.authentication.2 (=> forged.1 (or (= maker.1 i) (= maker.1 n)))))
+(assert (=> line.authentication.2 (=> copied.1 (and (or (and (= from.1 i) (= sent-to.1 n)) (and (= from.1 n) (= sent-to.1 i))) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> negated-claim (and accepts.1 (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.i honest.n applies given.intended line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens negated-claim))
+
+; ==== AUDIT-SOUND-acdd1071: Request, Submit
+(reset)
+; AUDIT-SOUND: an honest auditor is convinced that an honest member of C published Request, auditable by it, only if that is so, whoever shows the evidence
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun convinced () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> given.intended (in a A)))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (=> convinced accepts.1)))
+(assert (=> negated-claim (and convinced (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.i honest.a applies given.shown given.intended line.non-repudiation.1 unforgeable.ED25519 honest-tokens))
+(reset)
+; AUDIT-SOUND: an honest auditor is convinced that an honest member of C published Request, auditable by it, only if that is so, whoever shows the evidence
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun convinced () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> given.intended (in a A)))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (=> convinced accepts.1)))
+(assert (=> negated-claim (and convinced (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.i honest.a applies given.shown given.intended line.non-repudiation.1 unforgeable.ED25519 honest-tokens negated-claim))
+
+; ==== AUDIT-SOUND-5ca9ed56: Prepare, Propose
+(reset)
+; AUDIT-SOUND: an honest auditor is convinced that an honest member of R published Prepare, auditable by it, only if that is so, whoever shows the evidence
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun convinced () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> given.intended (in a A)))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (=> convinced accepts.1)))
+(assert (=> negated-claim (and convinced (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.i honest.a applies given.shown given.intended line.non-repudiation.1 unforgeable.ED25519 honest-tokens))
+(reset)
+; AUDIT-SOUND: an honest auditor is convinced that an honest member of R published Prepare, auditable by it, only if that is so, whoever shows the evidence
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun convinced () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> given.intended (in a A)))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (=> convinced accepts.1)))
+(assert (=> negated-claim (and convinced (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.i honest.a applies given.shown given.intended line.non-repudiation.1 unforgeable.ED25519 honest-tokens negated-claim))
+
+; ==== AUDIT-SOUND-0a470d08: ViewChange, Leave
+(reset)
+; AUDIT-SOUND: an honest auditor is convinced that an honest member of R published ViewChange, auditable by it, only if that is so, whoever shows the evidence
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun convinced () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.shown (and (or (= w slot.principal1) (= w i)) (not (= w i)))))
+(assert (=> given.intended (in a A)))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (=> convinced accepts.1)))
+(assert (=> negated-claim (and convinced (not (published i V A t content)))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.i honest.a applies given.shown given.intended line.non-repudiation.1 unforgeable.ED25519 honest-tokens))
+(reset)
+; AUDIT-SOUND: an honest auditor is convinced that an honest member of R published ViewChange, auditable by it, only if that is so, whoever shows the evidence
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun type.other.3 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun convinced () Bool)
+(declare-fun accepts.1 () Bool)
+(declare-fun copied.1 () Bool)
+(declare-fun forged.1 () Bool)
+(declare-fun network.1 () Bool)
+(declare-fun maker.1 () Principal)
+(declare-fun sent-to.1 () Principal)
+(declare-fun from.1 () Principal)
+(declare-fun V.1 () Group)
+(declare-fun A.1 () Group)
+(declare-fun type.1 () RecordType)
+(declare-fun u.1 () RecordType)
+(declare-fun content.1 () Content)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun unforgeable.ED25519 () Bool) ; tokens of ED25519 cannot be made without the key, and the key serves nothing else
+(declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1 type.other.2 type.other.3)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1) (= t type.other.2) (= t type.other.3)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.shown (and (or (= w slot.principal1) (= w i)) (not (= w i)))))
+(assert (=> given.intended (in a A)))
+(assert (=> unforgeable.ED25519 (=> accepts.1 (or copied.1 forged.1 network.1))))
+(assert (=> honest-tokens (=> forged.1 (corrupt maker.1))))
+(assert (=> honest-tokens (=> copied.1 (and (not (corrupt from.1)) (published from.1 V.1 A.1 type.1 content.1) (in sent-to.1 V.1)))))
+(assert (=> line.non-repudiation.1 (not network.1)))
+(assert (=> line.non-repudiation.1 (=> forged.1 (= maker.1 i))))
+(assert (=> line.non-repudiation.1 (=> copied.1 (and (= from.1 i) (= from.1 i) (= V.1 V) (= A.1 A) (= type.1 t) (= content.1 content)))))
+(assert (=> line.non-repudiation.1 (=> convinced accepts.1)))
+(assert (=> negated-claim (and convinced (not (published i V A t content)))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.i honest.a applies given.shown given.intended line.non-repudiation.1 unforgeable.ED25519 honest-tokens negated-claim))
+
+; ==== AUDIT-TRANSFER-7e594189: Request, Submit
+(reset)
+; AUDIT-TRANSFER: what an honest verifier has accepted as auditable Request convinces every honest auditor that is shown it, even when the issuer is corrupt
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun convinced () Bool)
+(declare-fun verifies () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; the statement names the verifier and the auditor; the auditor is another than the verifier
+(declare-fun given.auditable () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun one-rule.ED25519 () Bool) ; all nodes check tokens of ED25519 by one rule, so that what one accepts none refuses (ONE-RULE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.intended (and (in v V) (in a A) (not (= a v)))))
+(assert (=> given.auditable accepted))
+(assert (=> line.non-repudiation.1 (=> accepted verifies)))
+(assert (=> one-rule.ED25519 (=> verifies convinced)))
+(assert (=> negated-claim (not convinced)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.ED25519))
+(reset)
+; AUDIT-TRANSFER: what an honest verifier has accepted as auditable Request convinces every honest auditor that is shown it, even when the issuer is corrupt
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun convinced () Bool)
+(declare-fun verifies () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; the statement names the verifier and the auditor; the auditor is another than the verifier
+(declare-fun given.auditable () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun one-rule.ED25519 () Bool) ; all nodes check tokens of ED25519 by one rule, so that what one accepts none refuses (ONE-RULE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.intended (and (in v V) (in a A) (not (= a v)))))
+(assert (=> given.auditable accepted))
+(assert (=> line.non-repudiation.1 (=> accepted verifies)))
+(assert (=> one-rule.ED25519 (=> verifies convinced)))
+(assert (=> negated-claim (not convinced)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.ED25519 negated-claim))
+
+; ==== AUDIT-TRANSFER-8ef34c1e: Prepare, Propose
+(reset)
+; AUDIT-TRANSFER: what an honest verifier has accepted as auditable Prepare convinces every honest auditor that is shown it, even when the issuer is corrupt
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun convinced () Bool)
+(declare-fun verifies () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; the statement names the verifier and the auditor; the auditor is another than the verifier
+(declare-fun given.auditable () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun one-rule.ED25519 () Bool) ; all nodes check tokens of ED25519 by one rule, so that what one accepts none refuses (ONE-RULE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.intended (and (in v V) (in a A) (not (= a v)))))
+(assert (=> given.auditable accepted))
+(assert (=> line.non-repudiation.1 (=> accepted verifies)))
+(assert (=> one-rule.ED25519 (=> verifies convinced)))
+(assert (=> negated-claim (not convinced)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.ED25519))
+(reset)
+; AUDIT-TRANSFER: what an honest verifier has accepted as auditable Prepare convinces every honest auditor that is shown it, even when the issuer is corrupt
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun convinced () Bool)
+(declare-fun verifies () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; the statement names the verifier and the auditor; the auditor is another than the verifier
+(declare-fun given.auditable () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun one-rule.ED25519 () Bool) ; all nodes check tokens of ED25519 by one rule, so that what one accepts none refuses (ONE-RULE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.intended (and (in v V) (in a A) (not (= a v)))))
+(assert (=> given.auditable accepted))
+(assert (=> line.non-repudiation.1 (=> accepted verifies)))
+(assert (=> one-rule.ED25519 (=> verifies convinced)))
+(assert (=> negated-claim (not convinced)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.ED25519 negated-claim))
+
+; ==== AUDIT-TRANSFER-467c49e0: ViewChange, Leave
+(reset)
+; AUDIT-TRANSFER: what an honest verifier has accepted as auditable ViewChange convinces every honest auditor that is shown it, even when the issuer is corrupt
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun convinced () Bool)
+(declare-fun verifies () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; the statement names the verifier and the auditor; the auditor is another than the verifier
+(declare-fun given.auditable () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun one-rule.ED25519 () Bool) ; all nodes check tokens of ED25519 by one rule, so that what one accepts none refuses (ONE-RULE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= v slot.principal1) (= v i)) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.intended (and (in v V) (in a A) (not (= a v)))))
+(assert (=> given.auditable accepted))
+(assert (=> line.non-repudiation.1 (=> accepted verifies)))
+(assert (=> one-rule.ED25519 (=> verifies convinced)))
+(assert (=> negated-claim (not convinced)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.ED25519))
+(reset)
+; AUDIT-TRANSFER: what an honest verifier has accepted as auditable ViewChange convinces every honest auditor that is shown it, even when the issuer is corrupt
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun convinced () Bool)
+(declare-fun verifies () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun given.intended () Bool) ; the statement names the verifier and the auditor; the auditor is another than the verifier
+(declare-fun given.auditable () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun one-rule.ED25519 () Bool) ; all nodes check tokens of ED25519 by one rule, so that what one accepts none refuses (ONE-RULE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= v slot.principal1) (= v i)) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> given.intended (and (in v V) (in a A) (not (= a v)))))
+(assert (=> given.auditable accepted))
+(assert (=> line.non-repudiation.1 (=> accepted verifies)))
+(assert (=> one-rule.ED25519 (=> verifies convinced)))
+(assert (=> negated-claim (not convinced)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors honest.v honest.a applies given.intended given.auditable line.non-repudiation.1 one-rule.ED25519 negated-claim))
+
+; ==== AUDIT-TRANSFER-329e1233: ViewChange, Leave
+(reset)
+; AUDIT-TRANSFER: an honest issuer that is the only verifier of its ViewChange can convince every honest auditor
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun convinced () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; the issuer is the only verifier
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= v i) (forall ((p Principal)) (=> (or (= p slot.principal1) (= p i)) (= p i))))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> line.non-repudiation.1 (=> true convinced)))
+(assert (=> negated-claim (not convinced)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers auditors honest.i honest.a applies line.non-repudiation.1))
+(reset)
+; AUDIT-TRANSFER: an honest issuer that is the only verifier of its ViewChange can convince every honest auditor
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun convinced () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; the issuer is the only verifier
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= v i) (forall ((p Principal)) (=> (or (= p slot.principal1) (= p i)) (= p i))))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> applies (non-repudiation.1 i a t)))
+(assert (=> line.non-repudiation.1 (=> true convinced)))
+(assert (=> negated-claim (not convinced)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers auditors honest.i honest.a applies line.non-repudiation.1 negated-claim))
+
+; ==== REFERENCE-a65910e8: Request, Submit
+(reset)
+; REFERENCE: equal digests of Request.op mean equal records
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-digest () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun given.digest () Bool) ; two records have one digest
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> given.digest one-digest))
+(assert (=> collisions.SHA-256 (=> one-digest (= one.content other.content))))
+(assert (=> negated-claim (not (= one.content other.content))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site given.digest collisions.SHA-256))
+(reset)
+; REFERENCE: equal digests of Request.op mean equal records
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-digest () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun given.digest () Bool) ; two records have one digest
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> given.digest one-digest))
+(assert (=> collisions.SHA-256 (=> one-digest (= one.content other.content))))
+(assert (=> negated-claim (not (= one.content other.content))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site given.digest collisions.SHA-256 negated-claim))
+
+; ==== REFERENCE-febaae56: Request, Submit
+(reset)
+; REFERENCE: the record behind Request.op can be had by every honest verifier of an honest issuer's Request
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement, and its duty has not ended
+(declare-fun durable () Bool) ; an honest issuer keeps what its statements refer to until its duty to deliver them ends, and answers for it (DURABLE)
+(declare-fun fetched () Bool) ; what an honest principal keeps and answers for is had by whoever asks
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (published i V A t content)))
+(assert (=> durable (=> (and (published i V A t content) (not (corrupt i))) (keeps i))))
+(assert (=> fetched (forall ((p Principal)) (=> (and (keeps p) (not (corrupt p))) had))))
+(assert (=> negated-claim (not had)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.published durable fetched))
+(reset)
+; REFERENCE: the record behind Request.op can be had by every honest verifier of an honest issuer's Request
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement, and its duty has not ended
+(declare-fun durable () Bool) ; an honest issuer keeps what its statements refer to until its duty to deliver them ends, and answers for it (DURABLE)
+(declare-fun fetched () Bool) ; what an honest principal keeps and answers for is had by whoever asks
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (published i V A t content)))
+(assert (=> durable (=> (and (published i V A t content) (not (corrupt i))) (keeps i))))
+(assert (=> fetched (forall ((p Principal)) (=> (and (keeps p) (not (corrupt p))) had))))
+(assert (=> negated-claim (not had)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.published durable fetched negated-claim))
+
+; ==== REFERENCE-8d4570f7: Request, Submit
+(reset)
+; REFERENCE: evidence for Request shows an honest auditor the record behind Request.op, even when the issuer is corrupt
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.accepted () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.accepted accepted))
+(assert (=> had-first (=> (and accepted (not (corrupt v))) (keeps v))))
+(assert (=> whole (=> (and (keeps v) (not (corrupt v))) had)))
+(assert (=> negated-claim (not had)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site applies verifiers auditors honest.v honest.a given.accepted had-first whole))
+(reset)
+; REFERENCE: evidence for Request shows an honest auditor the record behind Request.op, even when the issuer is corrupt
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.accepted () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.accepted accepted))
+(assert (=> had-first (=> (and accepted (not (corrupt v))) (keeps v))))
+(assert (=> whole (=> (and (keeps v) (not (corrupt v))) had)))
+(assert (=> negated-claim (not had)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site applies verifiers auditors honest.v honest.a given.accepted had-first whole negated-claim))
+
+; ==== REFERENCE-bbf6ce39: Prepare, Propose
+(reset)
+; REFERENCE: equal digests of Request.op mean equal records
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-digest () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun given.digest () Bool) ; two records have one digest
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> given.digest one-digest))
+(assert (=> collisions.SHA-256 (=> one-digest (= one.content other.content))))
+(assert (=> negated-claim (not (= one.content other.content))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site given.digest collisions.SHA-256))
+(reset)
+; REFERENCE: equal digests of Request.op mean equal records
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-digest () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun given.digest () Bool) ; two records have one digest
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> given.digest one-digest))
+(assert (=> collisions.SHA-256 (=> one-digest (= one.content other.content))))
+(assert (=> negated-claim (not (= one.content other.content))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site given.digest collisions.SHA-256 negated-claim))
+
+; ==== REFERENCE-da04f5c5: Prepare, Propose
+(reset)
+; REFERENCE: the record behind Request.op can be had by every honest verifier of an honest issuer's Prepare
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement, and its duty has not ended
+(declare-fun durable () Bool) ; an honest issuer keeps what its statements refer to until its duty to deliver them ends, and answers for it (DURABLE)
+(declare-fun fetched () Bool) ; what an honest principal keeps and answers for is had by whoever asks
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (published i V A t content)))
+(assert (=> durable (=> (and (published i V A t content) (not (corrupt i))) (keeps i))))
+(assert (=> fetched (forall ((p Principal)) (=> (and (keeps p) (not (corrupt p))) had))))
+(assert (=> negated-claim (not had)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.published durable fetched))
+(reset)
+; REFERENCE: the record behind Request.op can be had by every honest verifier of an honest issuer's Prepare
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement, and its duty has not ended
+(declare-fun durable () Bool) ; an honest issuer keeps what its statements refer to until its duty to deliver them ends, and answers for it (DURABLE)
+(declare-fun fetched () Bool) ; what an honest principal keeps and answers for is had by whoever asks
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (published i V A t content)))
+(assert (=> durable (=> (and (published i V A t content) (not (corrupt i))) (keeps i))))
+(assert (=> fetched (forall ((p Principal)) (=> (and (keeps p) (not (corrupt p))) had))))
+(assert (=> negated-claim (not had)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.published durable fetched negated-claim))
+
+; ==== REFERENCE-d10f003c: Prepare, Propose
+(reset)
+; REFERENCE: evidence for Prepare shows an honest auditor the record behind Request.op, even when the issuer is corrupt
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.accepted () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.accepted accepted))
+(assert (=> had-first (=> (and accepted (not (corrupt v))) (keeps v))))
+(assert (=> whole (=> (and (keeps v) (not (corrupt v))) had)))
+(assert (=> negated-claim (not had)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site applies verifiers auditors honest.v honest.a given.accepted had-first whole))
+(reset)
+; REFERENCE: evidence for Prepare shows an honest auditor the record behind Request.op, even when the issuer is corrupt
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun v () Principal)
+(declare-fun a () Principal)
+(declare-fun accepted () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.v () Bool) ; v is honest
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.accepted () Bool) ; the verifier has accepted the statement as auditable
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica v) (or (role.Client v) (role.Replica v)) (not (= v i)))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.v (not (corrupt v))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.accepted accepted))
+(assert (=> had-first (=> (and accepted (not (corrupt v))) (keeps v))))
+(assert (=> whole (=> (and (keeps v) (not (corrupt v))) had)))
+(assert (=> negated-claim (not had)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site applies verifiers auditors honest.v honest.a given.accepted had-first whole negated-claim))
+
+; ==== REFERENCE-3d30aefd: Prepare, Propose
+(reset)
+; REFERENCE: the record behind Request.op of the Request that is cited comes with the citation, whoever issued it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun holds () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.holds () Bool) ; an honest publisher holds what it cites
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.holds holds))
+(assert (=> had-first (=> (and holds (not (corrupt i))) (keeps i))))
+(assert (=> whole (=> (and (keeps i) (not (corrupt i))) had)))
+(assert (=> negated-claim (not had)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.holds had-first whole))
+(reset)
+; REFERENCE: the record behind Request.op of the Request that is cited comes with the citation, whoever issued it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun holds () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.holds () Bool) ; an honest publisher holds what it cites
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.holds holds))
+(assert (=> had-first (=> (and holds (not (corrupt i))) (keeps i))))
+(assert (=> whole (=> (and (keeps i) (not (corrupt i))) had)))
+(assert (=> negated-claim (not had)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.holds had-first whole negated-claim))
+
+; ==== REFERENCE-66ae0b22: Reply, Execute
+(reset)
+; REFERENCE: equal digests of Reply.res mean equal records
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-digest () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun given.digest () Bool) ; two records have one digest
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> given.digest one-digest))
+(assert (=> collisions.SHA-256 (=> one-digest (= one.content other.content))))
+(assert (=> negated-claim (not (= one.content other.content))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site given.digest collisions.SHA-256))
+(reset)
+; REFERENCE: equal digests of Reply.res mean equal records
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-digest () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun given.digest () Bool) ; two records have one digest
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> given.digest one-digest))
+(assert (=> collisions.SHA-256 (=> one-digest (= one.content other.content))))
+(assert (=> negated-claim (not (= one.content other.content))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site given.digest collisions.SHA-256 negated-claim))
+
+; ==== REFERENCE-1fd2d208: Reply, Execute
+(reset)
+; REFERENCE: the record behind Reply.res can be had by every honest verifier of an honest issuer's Reply
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement, and its duty has not ended
+(declare-fun durable () Bool) ; an honest issuer keeps what its statements refer to until its duty to deliver them ends, and answers for it (DURABLE)
+(declare-fun fetched () Bool) ; what an honest principal keeps and answers for is had by whoever asks
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (published i V A t content)))
+(assert (=> durable (=> (and (published i V A t content) (not (corrupt i))) (keeps i))))
+(assert (=> fetched (forall ((p Principal)) (=> (and (keeps p) (not (corrupt p))) had))))
+(assert (=> negated-claim (not had)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.published durable fetched))
+(reset)
+; REFERENCE: the record behind Reply.res can be had by every honest verifier of an honest issuer's Reply
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.published () Bool) ; the issuer published the statement, and its duty has not ended
+(declare-fun durable () Bool) ; an honest issuer keeps what its statements refer to until its duty to deliver them ends, and answers for it (DURABLE)
+(declare-fun fetched () Bool) ; what an honest principal keeps and answers for is had by whoever asks
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.published (published i V A t content)))
+(assert (=> durable (=> (and (published i V A t content) (not (corrupt i))) (keeps i))))
+(assert (=> fetched (forall ((p Principal)) (=> (and (keeps p) (not (corrupt p))) had))))
+(assert (=> negated-claim (not had)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.published durable fetched negated-claim))
+
+; ==== REFERENCE-a92c0c33: Forward, ForwardRequest
+(reset)
+; REFERENCE: the record behind Request.op of the Request that is cited comes with the citation, whoever issued it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun holds () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.holds () Bool) ; an honest publisher holds what it cites
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.holds holds))
+(assert (=> had-first (=> (and holds (not (corrupt i))) (keeps i))))
+(assert (=> whole (=> (and (keeps i) (not (corrupt i))) had)))
+(assert (=> negated-claim (not had)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.holds had-first whole))
+(reset)
+; REFERENCE: the record behind Request.op of the Request that is cited comes with the citation, whoever issued it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun holds () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.holds () Bool) ; an honest publisher holds what it cites
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.holds holds))
+(assert (=> had-first (=> (and holds (not (corrupt i))) (keeps i))))
+(assert (=> whole (=> (and (keeps i) (not (corrupt i))) had)))
+(assert (=> negated-claim (not had)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.holds had-first whole negated-claim))
+
+; ==== REFERENCE-ea86e701: ViewChange, Leave
+(reset)
+; REFERENCE: the record behind Request.op of the Prepare that is cited comes with the citation, whoever issued it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun holds () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.holds () Bool) ; an honest publisher holds what it cites
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.holds holds))
+(assert (=> had-first (=> (and holds (not (corrupt i))) (keeps i))))
+(assert (=> whole (=> (and (keeps i) (not (corrupt i))) had)))
+(assert (=> negated-claim (not had)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.holds had-first whole))
+(reset)
+; REFERENCE: the record behind Request.op of the Prepare that is cited comes with the citation, whoever issued it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun keeps (Principal) Bool)
+(declare-fun had () Bool)
+(declare-fun n () Principal)
+(declare-fun holds () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.holds () Bool) ; an honest publisher holds what it cites
+(declare-fun had-first () Bool) ; an honest principal accepts or believes a statement only when it has had what is behind its digests, and keeps that with the statement (DURABLE)
+(declare-fun whole () Bool) ; evidence includes the records behind the digests of what it is evidence for
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.holds holds))
+(assert (=> had-first (=> (and holds (not (corrupt i))) (keeps i))))
+(assert (=> whole (=> (and (keeps i) (not (corrupt i))) had)))
+(assert (=> negated-claim (not had)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site applies verifiers honest.i honest.n given.holds had-first whole negated-claim))
+
+; ==== CITE-e722aac8: Prepare, Propose
+(reset)
+; CITE: every verifier of Prepare is an auditor of the Request that is cited to it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> negated-claim (not (role.Replica n))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies))
+(reset)
+; CITE: every verifier of Prepare is an auditor of the Request that is cited to it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> negated-claim (not (role.Replica n))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies negated-claim))
+
+; ==== CITE-9566858a: Forward, ForwardRequest
+(reset)
+; CITE: every verifier of Forward is an auditor of the Request that is cited to it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> negated-claim (not (role.Replica n))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies))
+(reset)
+; CITE: every verifier of Forward is an auditor of the Request that is cited to it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> negated-claim (not (role.Replica n))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies negated-claim))
+
+; ==== CITE-1b2d34d4: ViewChange, Leave
+(reset)
+; CITE: every verifier of ViewChange is an auditor of the Prepare that is cited to it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> negated-claim (not (role.Replica n))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers applies))
+(reset)
+; CITE: every verifier of ViewChange is an auditor of the Prepare that is cited to it
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> negated-claim (not (role.Replica n))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers applies negated-claim))
+
+; ==== MERGE-757added: Request, Submit
+(reset)
+; MERGE: who counts issuers of Request counts each once: no token of HMAC-SHA256 is the word of two
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Request
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Client j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> line.authentication.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting))
+(reset)
+; MERGE: who counts issuers of Request counts each once: no token of HMAC-SHA256 is the word of two
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Request
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Client j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> line.authentication.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting negated-claim))
+
+; ==== MERGE-937e8826: Request, Submit
+(reset)
+; MERGE: who counts issuers of Request counts each once: no token of ED25519 is the word of two
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Request
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Client j) (not (= j i)) (not (= j a)))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> line.non-repudiation.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting))
+(reset)
+; MERGE: who counts issuers of Request counts each once: no token of ED25519 is the word of two
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Request
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Client j) (not (= j i)) (not (= j a)))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> line.non-repudiation.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting negated-claim))
+
+; ==== MERGE-c4502a0e: Request, Submit
+(reset)
+; MERGE: issuers that are counted together for one Request have said the same record, digests in it and batches included
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-reference () Bool)
+(declare-fun collision.SHA-256 () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun given.counted () Bool) ; a receiver holds what two issuers said, and takes it for one record
+(declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> given.counted one-reference))
+(assert (=> typed (=> one-reference (or (= one.content other.content) collision.SHA-256))))
+(assert (=> collisions.SHA-256 (not collision.SHA-256)))
+(assert (=> negated-claim (not (= one.content other.content))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site given.counted typed collisions.SHA-256))
+(reset)
+; MERGE: issuers that are counted together for one Request have said the same record, digests in it and batches included
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-reference () Bool)
+(declare-fun collision.SHA-256 () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun given.counted () Bool) ; a receiver holds what two issuers said, and takes it for one record
+(declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> given.counted one-reference))
+(assert (=> typed (=> one-reference (or (= one.content other.content) collision.SHA-256))))
+(assert (=> collisions.SHA-256 (not collision.SHA-256)))
+(assert (=> negated-claim (not (= one.content other.content))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site given.counted typed collisions.SHA-256 negated-claim))
+
+; ==== MERGE-5ecbc89d: Prepare, Propose
+(reset)
+; MERGE: who counts issuers of Prepare counts each once: no token of HMAC-SHA256 is the word of two
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Prepare
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> line.authentication.2 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.2 counting))
+(reset)
+; MERGE: who counts issuers of Prepare counts each once: no token of HMAC-SHA256 is the word of two
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Prepare
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> line.authentication.2 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.2 counting negated-claim))
+
+; ==== MERGE-d50443c1: Prepare, Propose
+(reset)
+; MERGE: who counts issuers of Prepare counts each once: no token of ED25519 is the word of two
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Prepare
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j a)))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> line.non-repudiation.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting))
+(reset)
+; MERGE: who counts issuers of Prepare counts each once: no token of ED25519 is the word of two
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Prepare
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (role.Replica w) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j a)))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> line.non-repudiation.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting negated-claim))
+
+; ==== MERGE-3f81b86f: Prepare, Propose
+(reset)
+; MERGE: issuers that are counted together for one Prepare have said the same record, digests in it and batches included
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-reference () Bool)
+(declare-fun collision.SHA-256 () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun given.counted () Bool) ; a receiver holds what two issuers said, and takes it for one record
+(declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> given.counted one-reference))
+(assert (=> typed (=> one-reference (or (= one.content other.content) collision.SHA-256))))
+(assert (=> collisions.SHA-256 (not collision.SHA-256)))
+(assert (=> negated-claim (not (= one.content other.content))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site given.counted typed collisions.SHA-256))
+(reset)
+; MERGE: issuers that are counted together for one Prepare have said the same record, digests in it and batches included
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Prepare () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-reference () Bool)
+(declare-fun collision.SHA-256 () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Prepare is published by members of R (transition Propose)
+(declare-fun given.counted () Bool) ; a receiver holds what two issuers said, and takes it for one record
+(declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Prepare type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Prepare) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Prepare))))
+(assert (=> given.counted one-reference))
+(assert (=> typed (=> one-reference (or (= one.content other.content) collision.SHA-256))))
+(assert (=> collisions.SHA-256 (not collision.SHA-256)))
+(assert (=> negated-claim (not (= one.content other.content))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site given.counted typed collisions.SHA-256 negated-claim))
+
+; ==== MERGE-fea215eb: Reply, Execute
+(reset)
+; MERGE: who counts issuers of Reply counts each once: no token of HMAC-SHA256 is the word of two
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Reply
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> line.authentication.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting))
+(reset)
+; MERGE: who counts issuers of Reply counts each once: no token of HMAC-SHA256 is the word of two
+; C <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.1 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Client a) (role.Replica b)) (and (role.Client b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Reply
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> verifiers (and (= n slot.q.client) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.1 i n t) (not (= i n)))))
+(assert (=> line.authentication.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting negated-claim))
+
+; ==== MERGE-64a00640: Reply, Execute
+(reset)
+; MERGE: issuers that are counted together for one Reply have said the same record, digests in it and batches included
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-reference () Bool)
+(declare-fun collision.SHA-256 () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun given.counted () Bool) ; a receiver holds what two issuers said, and takes it for one record
+(declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> given.counted one-reference))
+(assert (=> typed (=> one-reference (or (= one.content other.content) collision.SHA-256))))
+(assert (=> collisions.SHA-256 (not collision.SHA-256)))
+(assert (=> negated-claim (not (= one.content other.content))))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site given.counted typed collisions.SHA-256))
+(reset)
+; MERGE: issuers that are counted together for one Reply have said the same record, digests in it and batches included
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.q.client () Principal)
+(declare-fun one.content () Content)
+(declare-fun other.content () Content)
+(declare-fun one-reference () Bool)
+(declare-fun collision.SHA-256 () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun given.counted () Bool) ; a receiver holds what two issuers said, and takes it for one record
+(declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
+(declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.q.client)))
+(assert (=> given.counted one-reference))
+(assert (=> typed (=> one-reference (or (= one.content other.content) collision.SHA-256))))
+(assert (=> collisions.SHA-256 (not collision.SHA-256)))
+(assert (=> negated-claim (not (= one.content other.content))))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site given.counted typed collisions.SHA-256 negated-claim))
+
+; ==== MERGE-48f2807b: Forward, ForwardRequest
+(reset)
+; MERGE: who counts issuers of Forward counts each once: no token of HMAC-SHA256 is the word of two
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Forward
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> line.authentication.2 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.2 counting))
+(reset)
+; MERGE: who counts issuers of Forward counts each once: no token of HMAC-SHA256 is the word of two
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Forward () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Forward is published by members of R (transition ForwardRequest)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes Forward
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Forward type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Forward) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.Forward))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (= n slot.principal1) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> line.authentication.2 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.2 counting negated-claim))
+
+; ==== MERGE-530fc24f: ViewChange, Leave
+(reset)
+; MERGE: who counts issuers of ViewChange counts each once: no token of HMAC-SHA256 is the word of two
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes ViewChange
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> line.authentication.2 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.2 counting))
+(reset)
+; MERGE: who counts issuers of ViewChange counts each once: no token of HMAC-SHA256 is the word of two
+; R <-> R : HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun n () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun authentication.2 ((a Principal) (b Principal) (t RecordType)) Bool (or (and (role.Replica a) (role.Replica b)) (and (role.Replica b) (role.Replica a))))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.n () Bool) ; n is honest
+(declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes ViewChange
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> verifiers (and (or (= n slot.principal1) (= n i)) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.n (not (corrupt n))))
+(assert (=> given.intended (in n V)))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j n)))))
+(assert (=> applies (and (authentication.2 i n t) (not (= i n)))))
+(assert (=> line.authentication.2 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.2 counting negated-claim))
+
+; ==== MERGE-32455b2f: ViewChange, Leave
+(reset)
+; MERGE: who counts issuers of ViewChange counts each once: no token of ED25519 is the word of two
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes ViewChange
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (or (= w slot.principal1) (= w i)) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j a)))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> line.non-repudiation.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting))
+(reset)
+; MERGE: who counts issuers of ViewChange counts each once: no token of ED25519 is the word of two
+; C, R -> R : ED25519
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.ViewChange () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.principal1 () Principal)
+(declare-fun a () Principal)
+(declare-fun w () Principal)
+(declare-fun j () Principal)
+(declare-fun one-token () Bool)
+(declare-fun twice () Bool)
+(define-fun non-repudiation.1 ((a Principal) (b Principal) (t RecordType)) Bool (and (or (role.Client a) (role.Replica a)) (role.Replica b)))
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; ViewChange is published by members of R (transition Leave)
+(declare-fun auditors () Bool) ; only auditors of the site are shown evidence
+(declare-fun honest.a () Bool) ; a is honest
+(declare-fun given.intended () Bool) ; an auditor is convinced of nothing that it may not audit
+(declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
+(declare-fun honest.i () Bool) ; i is honest
+(declare-fun given.another () Bool) ; another principal that publishes ViewChange
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.non-repudiation.1 () Bool) ; C, R -> R : ED25519
+(declare-fun counting () Bool) ; a receiver counts issuers: one that reaches it twice, by two alternatives or in two batches counts once (MERGE)
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.ViewChange type.other.1)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.ViewChange) (= t type.other.1)))))
+(assert (=> site (and (role.Replica i) (= t type.ViewChange))))
+(assert (=> site (role.Replica slot.principal1)))
+(assert (=> auditors (and (role.Replica a) (or (role.Client a) (role.Replica a)) (not (= a i)))))
+(assert (=> honest.a (not (corrupt a))))
+(assert (=> given.intended (in a A)))
+(assert (=> given.shown (and (or (= w slot.principal1) (= w i)) (not (= w i)))))
+(assert (=> honest.i (not (corrupt i))))
+(assert (=> given.another (and (role.Replica j) (not (= j i)) (not (= j a)))))
+(assert (=> applies (and (non-repudiation.1 i a t) (not (= i w)))))
+(assert (=> line.non-repudiation.1 (=> one-token false)))
+(assert (=> counting (not twice)))
+(assert (=> negated-claim (or one-token twice)))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site auditors honest.a given.intended given.shown honest.i given.another applies line.non-repudiation.1 counting negated-claim))

@@ -1,0 +1,50 @@
+------------------ MODULE MCRaftService2_deposed_FirstRead -------------------
+\* MODEL deposed of RaftService2.mommie:794, PROPERTY FirstRead
+EXTENDS RaftService2_FirstRead
+
+MC_C == {c1}
+
+MC_R == {r1, r2, r3}
+
+MC_preVote == TRUE
+
+MC_batch == 3
+
+MC_window == 2
+
+MC_period == 9
+
+MC_keep == 0
+
+MC_backlog == 0
+
+MC_patience == 1
+
+MC_span == 1
+
+MC_maxBackoff == 0
+
+MC_maxTerm == 2
+
+MC_maxRound == 1
+
+MC_maxBeat == 1
+
+MC_Op == {a}
+
+MC_AtMost_submit == 1
+
+MC_AtMost_checkpoint(self) == 0
+
+MC_AtMost_read(self2) == IF self2 \in {r1} THEN 1 ELSE 0
+
+MC_AtMost_transfer(self3) == 0
+
+MC_CrashPlacements == {{r2}}
+
+MC_Interpretations == {"free"}
+
+\* FirstRead. The other part is false; with it TLC searches whole runs, where it would end at a part of one.
+MC_FirstRead == FirstRead \/ <>(vars # vars)
+
+==============================================================================

@@ -1,0 +1,50 @@
+------------------- MODULE MCRaftService2_revival_Answered -------------------
+\* MODEL revival of RaftService2.mommie:878, PROPERTY Answered
+EXTENDS RaftService2_Answered_revival
+
+MC_C == {c1}
+
+MC_R == {r1, r2}
+
+MC_preVote == TRUE
+
+MC_batch == 2
+
+MC_window == 2
+
+MC_period == 9
+
+MC_keep == 0
+
+MC_backlog == 0
+
+MC_patience == 1
+
+MC_span == 1
+
+MC_maxBackoff == 0
+
+MC_maxTerm == 1
+
+MC_maxRound == 1
+
+MC_maxBeat == 1
+
+MC_Op == {a}
+
+MC_AtMost_submit == 1
+
+MC_AtMost_checkpoint(self) == 0
+
+MC_AtMost_read(self2) == 0
+
+MC_AtMost_transfer(self3) == 0
+
+MC_CrashPlacements == {{}}
+
+MC_Interpretations == {"free"}
+
+\* Answered. The other part is false; with it TLC searches whole runs, where it would end at a part of one.
+MC_Answered == Answered \/ <>(vars # vars)
+
+==============================================================================
