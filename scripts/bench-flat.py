@@ -12,7 +12,12 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 TOLERANCE = 1.25
-PROTOCOLS = {"raft": ("RaftService", "r3"), "pbft": ("PbftService", "r4")}
+PROTOCOLS = {
+    "raft": ("RaftService", "r3"),
+    "pbft": ("PbftService", "r4"),
+    "raft2": ("RaftService2", "r3"),
+    "pbft2": ("PbftService2", "r4"),
+}
 
 
 def run(protocol: str, calls: int, replica_down: bool) -> dict:

@@ -94,7 +94,7 @@ done
 step mommie backup --final --keys keys -o service.backup
 for replica in r1 r2 r3; do stop $replica TERM; done
 step mommie new protocols --services
-step mommie keys protocols/PbftService.mommie --deployment protocols/pbft.deploy --members C=5 --restore service.backup -o keys2
+step mommie keys protocols/PbftService2.mommie --deployment protocols/pbft2.deploy --members C=5 --restore service.backup -o keys2
 serve all --keys keys2
 call all GET /colour
 says '"r3:r1"'

@@ -21,7 +21,7 @@ internal sealed class KeyValueMachine : IStateMachine<Command, Lookup>
     {
         if (command.Value is not { } value)
         {
-            return new(values.GetValueOrDefault(command.Key));
+            return Query(command);
         }
 
         // A full store still accepts a value that is no longer than the one it replaces.
@@ -36,6 +36,8 @@ internal sealed class KeyValueMachine : IStateMachine<Command, Lookup>
         values[command.Key] = value;
         return new(null);
     }
+
+    public Lookup Query(Command query) => new(values.GetValueOrDefault(query.Key));
 
     public IReadOnlyList<Page> Snapshot() => values.Snapshot();
 

@@ -22,7 +22,7 @@ internal sealed class StoreClient(ReplicatedClient<Command, Lookup> client) : IS
     public int ReplicaCount => client.ReplicaCount;
 
     public Task<Lookup> InvokeAsync(Command command, CancellationToken cancellation) =>
-        client.InvokeAsync(command, cancellation);
+        command.Value is null ? client.QueryAsync(command, cancellation) : client.InvokeAsync(command, cancellation);
 
     public Task<int> CountConnectedAsync() => client.CountConnectedAsync();
 }

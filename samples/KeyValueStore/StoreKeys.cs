@@ -13,7 +13,7 @@ internal sealed record StoreKeys(string Root, Plan? Plan)
     public bool IsTextbook => Plan?.Program == "Pbft";
 
     public ReplicationProtocol Protocol =>
-        Plan?.Program == "RaftService" ? ReplicationProtocol.Raft : ReplicationProtocol.Pbft;
+        Plan?.Program is "RaftService" or "RaftService2" ? ReplicationProtocol.Raft : ReplicationProtocol.Pbft;
 
     public static int Create(Line line)
     {

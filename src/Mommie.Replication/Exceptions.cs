@@ -4,7 +4,11 @@ namespace Mommie.Replication;
 /// The replicas rejected a command, because the state machine threw this exception or because they cannot decode the command.
 /// </summary>
 /// <param name="message">The reason. A state machine must give the same one at every replica.</param>
-public sealed class CommandRejectedException(string message) : Exception(message);
+public sealed class CommandRejectedException(string message) : Exception(message)
+{
+    internal static CommandRejectedException NoQuery(object machine) =>
+        new($"{machine.GetType().Name} does not implement Query: add it, or send the command with InvokeAsync");
+}
 
 /// <summary>
 /// A command was executed and has no usable result: the state machine threw an unexpected exception, or the result is too

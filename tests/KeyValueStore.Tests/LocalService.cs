@@ -26,7 +26,7 @@ internal sealed class LocalService(string keys, IReadOnlyList<string>? replicas 
     public static LocalService CreateInFormat1(string keys, ReplicationProtocol protocol)
     {
         ServiceKeys.Create(keys, protocol, Scratch.FreeAddress());
-        var plan = ServiceProtocol.Of(protocol).DefaultPlan() with
+        var plan = ServiceProtocol.All.First(version => version.Family == protocol).DefaultPlan() with
         {
             Principals = ServiceDirectory.Read(keys).Plan.Principals,
         };
@@ -51,6 +51,20 @@ internal sealed class LocalService(string keys, IReadOnlyList<string>? replicas 
             Log
         );
 
+    /// <summary>A caller in the process of a replica.</summary>
+    public ReplicatedClient<TestCommand, string> ConnectAt(string replica, double timeoutSeconds = 90) =>
+        new(
+            new()
+            {
+                Keys = keys,
+                Replica = replica,
+                Timeout = TimeSpan.FromSeconds(timeoutSeconds),
+            },
+            Log
+        );
+
+    public Leadership LeadershipOf(string name) => hosts[name].Services.GetRequiredService<Leadership>();
+
     public NodeHost NodeOf(string name) => hosts[name].Services.GetRequiredService<NodeHost>();
 
     /// <summary>Waits until a running replica names a leader that runs too.</summary>
@@ -67,14 +81,16 @@ internal sealed class LocalService(string keys, IReadOnlyList<string>? replicas 
         }
     }
 
-    /// <summary>Stops a replica, and puts its directory back as a kill would have left it.</summary>
+    /// <summary>Stops a replica as a kill would: it hands nothing over, and loses what it has not flushed.</summary>
     public async Task KillAsync(string name)
     {
-        var (directory, image) = (Path.Combine(keys, name), $"{keys}.{name}");
-        await Tool.RunAsync("cp", "-r", directory, image);
+        foreach (var host in hosts[name].Services.GetServices<IHostedService>().OfType<ReplicaHost>())
+        {
+            host.Current!.Node.SkipFinalSnapshot();
+            await host.Current.Node.Completion;
+        }
+
         await StopAsync(name);
-        Directory.Delete(directory, recursive: true);
-        Directory.Move(image, directory);
     }
 
     /// <summary>Starts the named replicas, or all.</summary>

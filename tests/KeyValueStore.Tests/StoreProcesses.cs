@@ -31,14 +31,14 @@ internal sealed class StoreProcesses : IDisposable
         var source = Repository.PathOf(
             "specs",
             "Services",
-            protocol == "raft" ? "RaftService.mommie" : "PbftService.mommie"
+            protocol == "raft" ? "RaftService2.mommie" : "PbftService2.mommie"
         );
         string[] restore =
         [
             "keys",
             source,
             "--deployment",
-            Repository.PathOf("specs", "Services", $"{protocol}.deploy"),
+            Repository.PathOf("specs", "Services", $"{protocol}2.deploy"),
             "--members",
             "C=5",
             "-o",

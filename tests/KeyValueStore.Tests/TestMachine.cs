@@ -30,10 +30,16 @@ internal class TestMachine : IStateMachine<TestCommand, string>
             "pad" => command.Value.PadRight(int.MaxValue),
             "forbid" => throw new UnauthorizedAccessException(),
             "slow" => Task.Delay(600).ContinueWith(_ => "done", TaskScheduler.Default).Result,
+            "crawl" => Task.Delay(2500).ContinueWith(_ => "done", TaskScheduler.Default).Result,
             "bug" => throw new InvalidOperationException($"{Guid.NewGuid()}"),
             "disk" => throw new InvalidOperationException("wrapped", new IOException("no space left")),
             _ => throw new CommandRejectedException($"no verb {command.Verb}"),
         };
+
+    public string Query(TestCommand query) =>
+        query.Verb is "get" or "bug" or "disk" or "huge"
+            ? Apply(query)
+            : throw new CommandRejectedException($"{query.Verb} is no query");
 
     public IReadOnlyList<Page> Snapshot() => values.Snapshot();
 

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Replicas;
@@ -44,7 +45,7 @@ internal static class ReplicaRescuer
         var rescue = new Rescue(
             origin is null ? null : (origin.Header, origin.Pages),
             recorder.Start,
-            recorder.Batches,
+            [.. recorder.Batches],
             HostDirectory.InitialRecord(keys, Chain.Load(PlanFiles.HostOf(keys.Root)))
         );
         var content = new PinnedSnapshot(recorder.Position, rescue.ToPages());
@@ -103,6 +104,7 @@ internal static class ReplicaRescuer
                 keys.Protocol.Program,
                 replica,
                 application,
+                recorder.CaptureReset,
                 copy.FullName,
                 core => keys.Protocol.Unexecuted(core, keys.Replicas.Count).ToList(),
                 cancellation
@@ -132,27 +134,43 @@ internal static class ReplicaRescuer
     {
         private static readonly PagedValue Nothing = new([]);
 
+        private readonly List<Action> resets = [];
+
         public PagedValue? Start { get; private set; }
 
-        public List<LoggedBatch> Batches { get; } = [];
+        public ImmutableList<LoggedBatch> Batches { get; private set; } = [];
 
         public long Position { get; private set; }
 
         public PagedValue Execute(string client, PagedValue op)
         {
-            Batches.Add(new(client, client == operatorName, skipped.Contains(++Position), op));
+            Batches = Batches.Add(new(client, client == operatorName, skipped.Contains(++Position), op));
             return Nothing;
         }
 
-        public PagedValue Snapshot() => Nothing;
+        // A replica that restarts goes back to a snapshot of its own, so each names the point at which it was taken.
+        public PagedValue Snapshot()
+        {
+            resets.Add(CaptureReset());
+            return new([new(BitConverter.GetBytes(resets.Count - 1))]);
+        }
 
         public void Restore(PagedValue snapshot)
         {
-            if (snapshot.Pages.Count > 0)
+            if (snapshot.Pages is [{ Bytes.Length: sizeof(int) } point])
             {
-                (Start, Position) = (snapshot, ServiceSnapshot.Split(snapshot).Header.Position);
-                Batches.Clear();
+                resets[BitConverter.ToInt32(point.Bytes.Span)]();
             }
+            else if (snapshot.Pages.Count > 0)
+            {
+                (Start, Position, Batches) = (snapshot, ServiceSnapshot.Split(snapshot).Header.Position, []);
+            }
+        }
+
+        public Action CaptureReset()
+        {
+            var saved = (Start, Position, Batches);
+            return () => (Start, Position, Batches) = saved;
         }
     }
 }

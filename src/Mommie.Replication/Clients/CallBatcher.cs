@@ -26,10 +26,18 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
     // With no more calls than this in flight, a free lane does not wait for the queue to grow.
     private const int LightLoad = 8;
 
+    // So many calls are sent as two batches, so that the replicas work on one while the callers of the other resume.
+    private const int SplitLoad = 128;
+
+    // One timer expires all calls, since a timer for each would cost more than the call.
+    private static readonly TimeSpan SweepPeriod = TimeSpan.FromMilliseconds(20);
+
     private readonly Lock gate = new();
     private readonly LinkedList<PendingCall> queue = [];
     private readonly Stack<BatchLane> idle = new(lanes.Reverse());
+    private readonly HashSet<Batch> sent = [];
     private int running = lanes.Count;
+    private bool isSweeping;
     private long queuedBytes;
     private int inFlight;
     private int resuming;
@@ -66,25 +74,25 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
     public async Task<Answer> SubmitAsync(Call call, TimeSpan timeout, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
-        var node = new LinkedListNode<PendingCall>(new(call));
+        var node = new LinkedListNode<PendingCall>(new(call, timeout));
+        using var registration = cancellation.UnsafeRegister(
+            static (pending, token) => ((PendingCall)pending!).TrySetCanceled(token),
+            node.Value
+        );
         Enqueue(node);
         try
         {
-            return await node.Value.Answer.Task.WaitAsync(timeout, cancellation).ConfigureAwait(false);
-        }
-        catch (TimeoutException e) when (e is not OutcomeUnknownException)
-        {
-            throw TimedOut(timeout);
+            return await node.Value.Task.ConfigureAwait(false);
         }
         finally
         {
-            if (node.Value.Answer.TrySetCanceled(cancellation))
-            {
-                Withdraw(node);
-            }
-            else if (node.Value.Answer.Task.IsCompletedSuccessfully)
+            if (node.Value.Task.IsCompletedSuccessfully)
             {
                 Resume();
+            }
+            else
+            {
+                Withdraw(node);
             }
         }
     }
@@ -93,7 +101,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
     {
         foreach (var call in calls)
         {
-            call.Answer.TrySetException(
+            call.Fail(
                 new OutcomeUnknownException(
                     $"the client has stopped, so the outcome is unknown: {cause.Message}",
                     cause
@@ -114,9 +122,45 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
 
             queue.AddLast(node);
             queuedBytes += node.Value.Call.Size;
+            if (!isSweeping)
+            {
+                isSweeping = true;
+                _ = SweepAsync();
+            }
+
+            if (idle.Count == 0 || !IsBatchDue)
+            {
+                return;
+            }
         }
 
         Dispatch();
+    }
+
+    private async Task SweepAsync()
+    {
+        for (var isBusy = true; isBusy; )
+        {
+            await Task.Delay(SweepPeriod).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            lock (gate)
+            {
+                var (now, open) = (
+                    Environment.TickCount64,
+                    queue.Concat(sent.SelectMany(b => b.Nodes, (_, n) => n.Value))
+                );
+                isBusy = false;
+                foreach (var call in open.Where(call => !call.Task.IsCompleted))
+                {
+                    isBusy = true;
+                    if (call.Due <= now)
+                    {
+                        call.Expire();
+                    }
+                }
+
+                isSweeping = isBusy;
+            }
+        }
     }
 
     private void Withdraw(LinkedListNode<PendingCall> node)
@@ -187,8 +231,15 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
             }
 
             var nodes = new List<LinkedListNode<PendingCall>>();
-            var bytes = 0;
-            while (queue.First is { } next && (nodes.Count == 0 || bytes + next.Value.Call.Size <= maxBatchBytes))
+            var (bytes, most) = (
+                0,
+                inFlight == 0 && idle.Count > 0 && queue.Count >= SplitLoad ? queue.Count / 2 : int.MaxValue
+            );
+            while (
+                queue.First is { } next
+                && nodes.Count < most
+                && (nodes.Count == 0 || bytes + next.Value.Call.Size <= maxBatchBytes)
+            )
             {
                 bytes += next.Value.Call.Size;
                 nodes.Add(next);
@@ -198,6 +249,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
             inFlight += nodes.Count;
             var batch = new Batch(lane, nodes, lastSeen);
             lastSeen = default;
+            sent.Add(batch);
             return batch;
         }
     }
@@ -210,7 +262,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
             lastSeen = lastSeen.State == 0 ? result.Outcome : lastSeen;
             foreach (var unexecuted in batch.Nodes.Skip(result.Answers.Count).Reverse())
             {
-                if (!unexecuted.Value.Answer.Task.IsCompleted)
+                if (!unexecuted.Value.Task.IsCompleted)
                 {
                     queue.AddFirst(unexecuted);
                     queuedBytes += unexecuted.Value.Call.Size;
@@ -220,14 +272,31 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
             inFlight -= batch.Nodes.Count;
             Interlocked.Add(ref resuming, Math.Min(batch.Nodes.Count, result.Answers.Count));
             idle.Push(batch.Lane);
+            sent.Remove(batch);
         }
 
-        foreach (var (node, answer) in batch.Nodes.Zip(result.Answers))
+        // This thread resumes the last caller itself, which saves a lone call one wake-up.
+        var count = Math.Min(batch.Nodes.Count, result.Answers.Count);
+        for (var i = 0; i < count - 1; i++)
         {
-            if (!node.Value.Answer.TrySetResult(answer))
-            {
-                Resume();
-            }
+            ThreadPool.UnsafeQueueUserWorkItem(
+                static item => item.Batcher.Deliver(item.Call, item.Answer),
+                (Batcher: this, Call: batch.Nodes[i].Value, Answer: result.Answers[i]),
+                preferLocal: true
+            );
+        }
+
+        if (count > 0)
+        {
+            Deliver(batch.Nodes[count - 1].Value, result.Answers[count - 1]);
+        }
+    }
+
+    private void Deliver(PendingCall call, Answer answer)
+    {
+        if (!call.TrySetResult(answer))
+        {
+            Resume();
         }
     }
 
@@ -236,6 +305,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
         lock (gate)
         {
             inFlight -= lost.Nodes.Count;
+            sent.Remove(lost);
             if (--running == 0)
             {
                 failure = cause;
@@ -247,11 +317,22 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
 
     private sealed record Batch(BatchLane Lane, List<LinkedListNode<PendingCall>> Nodes, Outcome Seen)
     {
-        public bool IsAbandoned() => Nodes.TrueForAll(node => node.Value.Answer.Task.IsCompleted);
+        public bool IsAbandoned() => Nodes.TrueForAll(node => node.Value.Task.IsCompleted);
     }
 
-    private sealed record PendingCall(Call Call)
+    private sealed class PendingCall(Call call, TimeSpan timeout) : TaskCompletionSource<Answer>
     {
-        public TaskCompletionSource<Answer> Answer { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        public Call Call => call;
+
+        /// <summary>When it times out, on <see cref="Environment.TickCount64"/>.</summary>
+        public long Due { get; } =
+            timeout == Timeout.InfiniteTimeSpan
+                ? long.MaxValue
+                : Environment.TickCount64 + (long)timeout.TotalMilliseconds;
+
+        public void Expire() => Fail(TimedOut(timeout));
+
+        // The caller must not resume under the batcher's lock.
+        public void Fail(Exception failure) => ThreadPool.UnsafeQueueUserWorkItem(_ => TrySetException(failure), null);
     }
 }

@@ -7,30 +7,33 @@ using Mommie.Runtime.Nodes;
 namespace Mommie.Replication.Clients;
 
 /// <summary>One envelope on its way, through any number of hosts and epochs.</summary>
-internal sealed class Delivery
+internal sealed class Delivery(Envelope envelope, int host, Func<bool> isAbandoned)
 {
-    public Delivery(Envelope envelope, int host, Func<bool> isAbandoned)
-    {
-        (Bytes, Host, IsAbandoned) = (envelope.Encode(), host, isAbandoned);
-        Digest = Envelope.DigestOf(Bytes);
-    }
+    private readonly byte[] bytes = envelope.Encode();
 
-    public byte[] Bytes { get; }
+    public byte[] Digest => field ??= Envelope.DigestOf(bytes);
 
-    public byte[] Digest { get; }
-
-    public Func<bool> IsAbandoned { get; }
+    public Func<bool> IsAbandoned => isAbandoned;
 
     /// <summary>The index of the host to try first; afterwards, of the one that answered.</summary>
-    public int Host { get; set; }
+    public int Host { get; set; } = host;
 
     public bool WasSent { get; private set; }
 
-    public byte[] SignedBy(SigningKey key)
+    /// <summary>The envelope, signed unless the epoch trusts its hosts to authenticate the caller.</summary>
+    public byte[] SealFor(Epoch epoch, SigningKey key)
     {
-        Envelope.Sign(Bytes, Digest, key);
+        if (epoch.Configuration.TrustsHostsFor(envelope.Caller))
+        {
+            Envelope.NameKey(bytes, key.Public);
+        }
+        else
+        {
+            Envelope.Sign(bytes, Digest, key);
+        }
+
         WasSent = true;
-        return Bytes;
+        return bytes;
     }
 }
 
@@ -49,11 +52,13 @@ internal sealed class EpochRoute : IDisposable
     private readonly Gateway[] gateways;
     private readonly Signal changed = new();
     private readonly CancellationTokenSource closing = new();
+    private volatile bool ordersQueries;
 
     public EpochRoute(SessionClient owner, Epoch epoch)
     {
         (this.owner, Epoch) = (owner, epoch);
         gateways = [.. epoch.Members.Select((member, index) => new Gateway(member, index))];
+        HomeIndex = Array.FindIndex(gateways, gateway => gateway.Member.Name == owner.OwnReplica);
         foreach (var gateway in gateways)
         {
             _ = Task.Run(() => MaintainAsync(gateway));
@@ -61,6 +66,9 @@ internal sealed class EpochRoute : IDisposable
     }
 
     public Epoch Epoch { get; }
+
+    /// <summary>The index of the host that this process may run; negative if it is no member.</summary>
+    public int HomeIndex { get; }
 
     public CancellationToken Closing => closing.Token;
 
@@ -128,28 +136,84 @@ internal sealed class EpochRoute : IDisposable
         }
     }
 
+    /// <summary>
+    /// One host's answers to a batch of queries; null if they were abandoned or the epoch has ended. Under PBFT only this process's
+    /// own host is trusted. The status is <see cref="AnswerStatus.Outdated"/> if the queries have to be ordered instead.
+    /// </summary>
+    public async Task<Answer?> QueryAsync(ReadOnlyMemory<byte> batch, HostChoice choice, Func<bool> isAbandoned)
+    {
+        var (next, patience) = (choice.First, FirstHedgeMilliseconds);
+        for (var pulse = changed.Next; !Closing.IsCancellationRequested && !isAbandoned(); pulse = changed.Next)
+        {
+            var host = AdmittedFrom(next).Find(h => Epoch.Witnesses == 1 || h.Admission.Connection is LocalConnection);
+            if (ordersQueries || IsDenied || (host.Admission is null && Epoch.Witnesses > 1))
+            {
+                return new(AnswerStatus.Outdated, default);
+            }
+
+            if (host.Admission is null)
+            {
+                await Signal.WaitAsync(pulse, CheckPeriod, Closing).ConfigureAwait(false);
+                continue;
+            }
+
+            var asking = AskAsync(host.Index, host.Admission.Connection, Request.Query, batch, Closing);
+            await Signal.WaitAsync(asking, TimeSpan.FromMilliseconds(patience), Closing).ConfigureAwait(false);
+            var answer = asking.IsCompleted ? (await asking.ConfigureAwait(false)).Answer : (Answer?)null;
+            if (answer?.Status is AnswerStatus.Ok or AnswerStatus.Outdated)
+            {
+                ordersQueries = answer.Value.Status == AnswerStatus.Outdated;
+                choice.Answered(host.Index);
+                return answer;
+            }
+
+            if (answer is null && Epoch.Witnesses > 1)
+            {
+                return new(AnswerStatus.Outdated, default);
+            }
+
+            (next, patience) = (
+                host.Index + 1,
+                answer is null ? Math.Min(2 * patience, LongestHedgeMilliseconds) : patience
+            );
+            await Signal.PauseAsync(TimeSpan.FromMilliseconds(2), Closing).ConfigureAwait(false);
+        }
+
+        return null;
+    }
+
     public void Dispose() => closing.Cancel();
+
+    private List<(int Index, Admission Admission)> AdmittedFrom(int first)
+    {
+        var admitted = new List<(int, Admission)>(gateways.Length);
+        for (var i = 0; i < gateways.Length; i++)
+        {
+            if (gateways[(first + i) % gateways.Length] is { Admission: { } admission, Index: var index })
+            {
+                admitted.Add((index, admission));
+            }
+        }
+
+        return admitted;
+    }
 
     // Returns the index of the gateway; null if none is connected.
     private int? Send(Delivery delivery, int first, List<Task<Reply>> pending, CancellationToken over)
     {
-        var admitted = gateways
-            .OrderBy(gateway => (gateway.Index + gateways.Length - (first % gateways.Length)) % gateways.Length)
-            .Select(gateway => (gateway.Index, gateway.Admission))
-            .Where(host => host.Admission is not null)
-            .ToList();
+        var admitted = AdmittedFrom(first);
         if (
             admitted.Count < Epoch.Witnesses
-            || admitted.Find(host => host.Admission!.HasLanes) is not (var index, { } gateway)
+            || admitted.Find(host => host.Admission.HasLanes) is not (var index, { } gateway)
         )
         {
             return null;
         }
 
-        pending.Add(AskAsync(index, gateway.Connection, Request.Submit, delivery.SignedBy(gateway.Key), over));
+        pending.Add(AskAsync(index, gateway.Connection, Request.Submit, delivery.SealFor(Epoch, gateway.Key), over));
         foreach (var (other, voter) in admitted.Where(host => Epoch.Witnesses > 1 && host.Index != index))
         {
-            pending.Add(AskAsync(other, voter!.Connection, Request.Vouch, delivery.Digest, over));
+            pending.Add(AskAsync(other, voter.Connection, Request.Vouch, delivery.Digest, over));
         }
 
         return index;
@@ -159,7 +223,7 @@ internal sealed class EpochRoute : IDisposable
         int host,
         HostConnection connection,
         Request request,
-        byte[] payload,
+        ReadOnlyMemory<byte> payload,
         CancellationToken over
     )
     {
@@ -186,9 +250,7 @@ internal sealed class EpochRoute : IDisposable
             try
             {
                 var address = owner.Directory.AddressOf(Epoch, gateway.Member);
-                using var connection = await HostConnection
-                    .OpenAsync(address, Epoch.Tag, Closing)
-                    .ConfigureAwait(false);
+                using var connection = await ConnectAsync(address, gateway.Member).ConfigureAwait(false);
                 if (
                     connection.Pin == gateway.Member.TlsPin
                     && await GreetAsync(gateway, connection).ConfigureAwait(false) is { } admission
@@ -212,6 +274,19 @@ internal sealed class EpochRoute : IDisposable
             changed.Pulse();
             await Signal.PauseAsync(TimeSpan.FromMilliseconds(pause), Closing).ConfigureAwait(false);
         }
+    }
+
+    // TLS comes first, since this process's own host may still be starting.
+    private async Task<HostConnection> ConnectAsync(string address, Member member)
+    {
+        var remote = await HostConnection.OpenAsync(address, Epoch.Tag, Closing).ConfigureAwait(false);
+        if (member.Name != owner.OwnReplica || HostServer.ConnectLocally(address, Epoch, member) is not { } local)
+        {
+            return remote;
+        }
+
+        remote.Dispose();
+        return local;
     }
 
     private async Task<Admission?> GreetAsync(Gateway gateway, HostConnection connection)

@@ -63,7 +63,28 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     /// <exception cref="CommandFailedException">The command was executed and has no usable result.</exception>
     /// <exception cref="ServiceClosedException">A final backup has closed the service.</exception>
     /// <exception cref="OutcomeUnknownException">No answer came within <see cref="ReplicationOptions.Timeout"/>.</exception>
-    public async Task<TResult> InvokeAsync(TCommand command, CancellationToken cancellation = default)
+    public Task<TResult> InvokeAsync(TCommand command, CancellationToken cancellation = default) =>
+        CallAsync(command, isQuery: false, cancellation);
+
+    /// <summary>
+    /// Has one replica answer a read-only command, by <see cref="IStateMachine{TCommand, TResult}.Query"/>. The result reflects every
+    /// command that was answered before. Where that needs the log, the query is sent as by <see cref="InvokeAsync"/>.
+    /// </summary>
+    /// <param name="query">A command that changes nothing.</param>
+    /// <param name="cancellation">Ends the wait.</param>
+    /// <returns>The state machine's result. The exceptions are those of <see cref="InvokeAsync"/>.</returns>
+    public Task<TResult> QueryAsync(TCommand query, CancellationToken cancellation = default) =>
+        CallAsync(query, isQuery: true, cancellation);
+
+    /// <summary>Counts the replicas to which this process has a connection.</summary>
+    /// <returns>The number.</returns>
+    public Task<int> CountConnectedAsync() => Connection.ConnectedReplicasAsync();
+
+    /// <summary>Stops the clients. Open calls end with an <see cref="OutcomeUnknownException"/>.</summary>
+    /// <returns>When their logs are closed.</returns>
+    public ValueTask DisposeAsync() => Connection.DisposeAsync();
+
+    private async Task<TResult> CallAsync(TCommand command, bool isQuery, CancellationToken cancellation)
     {
         while (true)
         {
@@ -78,7 +99,15 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
                 continue;
             }
 
-            var answer = await Connection.SendAsync(call, cancellation).ConfigureAwait(false);
+            var answer = await (
+                isQuery ? Connection.QueryAsync(call, cancellation) : Connection.SendAsync(call, cancellation)
+            ).ConfigureAwait(false);
+            if (isQuery && answer.Status == AnswerStatus.Outdated)
+            {
+                isQuery = false;
+                continue;
+            }
+
             if (answer.Status != AnswerStatus.Outdated || !context.IsLegacy)
             {
                 return Decode(answer.PayloadOrThrow(), context);
@@ -87,14 +116,6 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
             format = CodecContext.Latest;
         }
     }
-
-    /// <summary>Counts the replicas to which this process has a connection.</summary>
-    /// <returns>The number.</returns>
-    public Task<int> CountConnectedAsync() => Connection.ConnectedReplicasAsync();
-
-    /// <summary>Stops the clients. Open calls end with an <see cref="OutcomeUnknownException"/>.</summary>
-    /// <returns>When their logs are closed.</returns>
-    public ValueTask DisposeAsync() => Connection.DisposeAsync();
 
     private async Task<bool> HasLatestFormatAsync(CancellationToken cancellation) =>
         (await Connection.SendAsync(Call.Of(CallKind.AskFormat), cancellation).ConfigureAwait(false)).Status

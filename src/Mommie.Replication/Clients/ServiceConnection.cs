@@ -98,27 +98,19 @@ internal sealed class ServiceConnection : IAsyncDisposable
         (await SendAsync(call, cancellation).ConfigureAwait(false)).PayloadOrThrow();
 
     /// <summary>Has a call executed, and returns its answer.</summary>
-    public async Task<Answer> SendAsync(Call call, CancellationToken cancellation)
+    public Task<Answer> SendAsync(Call call, CancellationToken cancellation)
     {
-        if (limits.CallBytes - CallBatcher.OverheadBytes is var most && call.Payload.Length > most)
-        {
-            throw new CallRefusedException(
-                $"the command takes {call.Payload.Length} bytes, and the limit is {most}: split it into smaller ones"
-            );
-        }
+        CheckSize(call);
+        return sessions is null ? SendByLaneAsync(call, cancellation) : SendInSessionAsync(call, cancellation);
+    }
 
-        if (sessions is null)
-        {
-            var plain = await lanes!.Batcher.SubmitAsync(call, timeout, cancellation).ConfigureAwait(false);
-            if (plain.Status != AnswerStatus.Outdated || call.Kind == CallKind.Command)
-            {
-                return plain;
-            }
-
-            await EnrolAsync(cancellation).ConfigureAwait(false);
-        }
-
-        return await SendInSessionAsync(call, cancellation).ConfigureAwait(false);
+    /// <summary>Has a query answered outside the log. If the status is <see cref="AnswerStatus.Outdated"/>, it has to be sent as a command.</summary>
+    public Task<Answer> QueryAsync(Call query, CancellationToken cancellation)
+    {
+        CheckSize(query);
+        return sessions is { UsesLanes: false } client
+            ? client.Queries.SubmitAsync(query, timeout, cancellation)
+            : Task.FromResult(new Answer(AnswerStatus.Outdated, default));
     }
 
     /// <summary>Registers a credential with a service that has been upgraded to format 3. Nothing happens in an older one.</summary>
@@ -160,6 +152,28 @@ internal sealed class ServiceConnection : IAsyncDisposable
         timeout > LongestTimeout || timeout == Timeout.InfiniteTimeSpan ? Timeout.InfiniteTimeSpan
         : timeout >= TimeSpan.Zero ? timeout
         : throw new SettingException($"ReplicationOptions.Timeout is negative: {timeout}");
+
+    private void CheckSize(Call call)
+    {
+        if (limits.CallBytes - CallBatcher.OverheadBytes is var most && call.Payload.Length > most)
+        {
+            throw new CallRefusedException(
+                $"the command takes {call.Payload.Length} bytes, and the limit is {most}: split it into smaller ones"
+            );
+        }
+    }
+
+    private async Task<Answer> SendByLaneAsync(Call call, CancellationToken cancellation)
+    {
+        var plain = await lanes!.Batcher.SubmitAsync(call, timeout, cancellation).ConfigureAwait(false);
+        if (plain.Status != AnswerStatus.Outdated || call.Kind == CallKind.Command)
+        {
+            return plain;
+        }
+
+        await EnrolAsync(cancellation).ConfigureAwait(false);
+        return await SendInSessionAsync(call, cancellation).ConfigureAwait(false);
+    }
 
     // A call is late only if this machine's clock was behind the service's, and is then sent again with a corrected deadline.
     private async Task<Answer> SendInSessionAsync(Call call, CancellationToken cancellation)

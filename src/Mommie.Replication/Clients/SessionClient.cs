@@ -14,6 +14,7 @@ namespace Mommie.Replication.Clients;
 internal sealed class SessionClient : IDisposable
 {
     private const int SessionCount = 4;
+    private const int ReaderCount = 4;
 
     // After a longer pause, an empty envelope first fetches a recent Envelope.Since.
     private const long FreshMilliseconds = 5000;
@@ -38,10 +39,15 @@ internal sealed class SessionClient : IDisposable
     public SessionClient(CallerDirectory directory, Chain chain, LaneSet? lanes, string? preferred, HostLimits limits)
     {
         (Directory, this.chain, this.lanes, credential) = (directory, chain, lanes, directory.ReadCredential());
-        var first = chain.Head.Members.ToList().FindIndex(member => member.Name == preferred) is >= 0 and var own
-            ? own
-            : Random.Shared.Next(1 << 20);
-        var sessions = Enumerable.Range(0, SessionCount).Select(i => new Session { Host = first + i });
+        var (start, count) = (Random.Shared.Next(1 << 20), 0);
+        HostChoice NewChoice() => new(() => route!.HomeIndex, start + count++);
+        var sessions = Enumerable.Range(0, SessionCount).Select(_ => new Session(NewChoice()));
+        var readers = Enumerable.Range(0, ReaderCount).Select(_ => NewChoice());
+        OwnReplica = preferred;
+        Queries = new(
+            [.. readers.Select(choice => (BatchLane)((batch, isAbandoned) => QueryAsync(choice, batch, isAbandoned)))],
+            CallBatcher.BatchBytes(limits)
+        );
         Batcher = new(
             [.. sessions.Select(session => (BatchLane)((batch, isAbandoned) => RunAsync(session, batch, isAbandoned)))],
             CallBatcher.BatchBytes(limits)
@@ -70,6 +76,12 @@ internal sealed class SessionClient : IDisposable
     public CallerDirectory Directory { get; }
 
     public CallBatcher Batcher { get; }
+
+    /// <summary>Batches queries. One that gets <see cref="AnswerStatus.Outdated"/> has to be sent as a command.</summary>
+    public CallBatcher Queries { get; }
+
+    /// <summary>The replica that this process may host.</summary>
+    public string? OwnReplica { get; }
 
     public Chain Chain => chain;
 
@@ -165,6 +177,21 @@ internal sealed class SessionClient : IDisposable
         };
     }
 
+    private async Task<AnswerBatch> QueryAsync(HostChoice choice, CallBatch batch, Func<bool> isAbandoned)
+    {
+        var (bytes, answer) = (batch.Encode().Pages[0].Bytes, (Answer?)null);
+        while (answer is null && !isAbandoned())
+        {
+            ObjectDisposedException.ThrowIf(isDisposed, this);
+            answer = await route.QueryAsync(bytes, choice, isAbandoned).ConfigureAwait(false);
+        }
+
+        var cursor = new ByteCursor(answer?.Payload ?? default);
+        return answer?.Status == AnswerStatus.Outdated
+            ? ForAll(batch, AnswerStatus.Outdated)
+            : new(default, Answer.ReadAll(ref cursor));
+    }
+
     private (long Executed, long ClockLead, long At) Latest()
     {
         lock (gate)
@@ -180,7 +207,7 @@ internal sealed class SessionClient : IDisposable
     )
     {
         var envelope = new Envelope(credential.Name, session.Id, ++session.Sequence, Latest().Executed, calls);
-        var delivery = new Delivery(envelope, session.Host, isAbandoned);
+        var delivery = new Delivery(envelope, session.Choice.First, isAbandoned);
         var created = Environment.TickCount64;
         Answer? answer = null;
         while (answer is null && !isAbandoned())
@@ -209,7 +236,7 @@ internal sealed class SessionClient : IDisposable
         }
 
         WarmUp.Start(chain.Head);
-        session.Host = delivery.Host;
+        session.Choice.Answered(delivery.Host);
         return (answer, delivery.WasSent);
     }
 
@@ -219,7 +246,7 @@ internal sealed class SessionClient : IDisposable
         try
         {
             var key = credential.KeyFor(current.Epoch.Configuration.Operator.Key) ?? credential.Keys[0];
-            var envelope = delivery.SignedBy(key).ToArray();
+            var envelope = delivery.SealFor(current.Epoch, key).ToArray();
             Envelope.Stamp(envelope);
             var own =
                 lanes
@@ -280,12 +307,12 @@ internal sealed class SessionClient : IDisposable
         }
     }
 
-    private sealed class Session
+    private sealed class Session(HostChoice choice)
     {
         public Guid Id { get; } = Guid.NewGuid();
 
         public long Sequence { get; set; }
 
-        public int Host { get; set; }
+        public HostChoice Choice => choice;
     }
 }

@@ -79,6 +79,9 @@ internal sealed record Configuration
             Blueprint = null,
         };
 
+    /// <summary>Whether a host's word replaces the signature on a caller's envelopes, which every replica would have to verify.</summary>
+    public bool TrustsHostsFor(string caller) => MaxByzantine == 0 && !HasClientLanes && caller != Operator.Name;
+
     public Member? Find(string name) => Members.FirstOrDefault(member => member.Name == name);
 }
 

@@ -4,6 +4,7 @@ using Mommie.Replication.Epochs;
 using Mommie.Replication.Handovers;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
+using Mommie.Replication.Protocols;
 using Mommie.Replication.Replicas;
 using Mommie.Replication.Sessions;
 using Mommie.Runtime.Hosting;
@@ -22,6 +23,8 @@ internal sealed class EpochReplica : IAsyncDisposable
 
     private readonly CancellationTokenSource stopping = new();
     private readonly string name;
+    private readonly ServiceProtocol protocol;
+    private readonly ReplicaSupervisor supervisor;
     private (EpochRecord? Record, bool IsStalled, IReadOnlyList<Certificate> Facts) signed = (null, false, []);
     private MemberKeys? keys;
     private long ticked;
@@ -51,6 +54,7 @@ internal sealed class EpochReplica : IAsyncDisposable
             application.Options,
             application.Logger
         );
+        (protocol, supervisor) = (directory.Protocol, (ReplicaSupervisor)setup.Extension!);
         setup = application.Complete(Placed(setup)).WithContent() with { Acceptor = door.EntranceOf(tag ?? "") };
         setup.Content?.SharePages(id => host.FindPinned(id, except: this)?.Page);
         MaxEnvelopeBytes = setup.Limits.CallBytes;
@@ -131,7 +135,7 @@ internal sealed class EpochReplica : IAsyncDisposable
     }
 
     /// <summary>Has a caller's envelope ordered. Writers are slowed if the copy for a successor does not catch up with them.</summary>
-    public async Task<Answer> SubmitAsync(byte[] envelope, CancellationToken cancellation)
+    public async Task<Answer> SubmitAsync(CallKind kind, byte[] envelope, CancellationToken cancellation)
     {
         if (
             View.Current?.Record.Departure?.Rounds - FirstThrottledRound is >= 0 and var excess
@@ -148,7 +152,51 @@ internal sealed class EpochReplica : IAsyncDisposable
 
         Envelope.Stamp(envelope);
         Volatile.Write(ref ticked, Environment.TickCount64);
-        return await OrderAsync(new(CallKind.Session, envelope), cancellation).ConfigureAwait(false);
+        return await OrderAsync(new(kind, envelope), cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>
+    /// Runs queries at this replica, after a round of reads or, under PBFT, a barrier. The answer is
+    /// <see cref="AnswerStatus.Outdated"/> if they have to be ordered instead.
+    /// </summary>
+    public async Task<Answer> QueryAsync(IReadOnlyList<Call> queries, CancellationToken cancellation)
+    {
+        long? position = null;
+        if (protocol.Read is null)
+        {
+            // A follower of RaftService would wait for the next heartbeat to reach a barrier.
+            if (protocol.Family == ReplicationProtocol.Raft || Lanes is null)
+            {
+                return new(AnswerStatus.Outdated, default);
+            }
+
+            var barrier = await OrderAsync(Call.Of(CallKind.Barrier), cancellation).ConfigureAwait(false);
+            if (barrier.Status != AnswerStatus.Ok)
+            {
+                return barrier;
+            }
+
+            position = new ByteCursor(barrier.Payload).ReadInt64();
+        }
+
+        var read = new PendingRead(queries, position);
+        Node.Post(() => supervisor.Read(read));
+        await Signal.WaitAsync(read.Answer.Task, HostConnection.AnswerTime / 2, cancellation).ConfigureAwait(false);
+        read.Answer.TrySetResult(new(AnswerStatus.Retry, default));
+        return await read.Answer.Task.ConfigureAwait(false);
+    }
+
+    /// <summary>Asks the replica to hand over its leadership.</summary>
+    /// <returns>False if it does not lead, or its program cannot.</returns>
+    public bool BeginTransfer()
+    {
+        if (protocol.Transfer is null || View.Leader != name || Node.Completion.IsCompleted)
+        {
+            return false;
+        }
+
+        Node.Post(supervisor.Transfer);
+        return true;
     }
 
     /// <summary>The answer is <see cref="AnswerStatus.Retry"/> if none comes in time.</summary>

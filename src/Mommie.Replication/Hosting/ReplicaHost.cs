@@ -32,6 +32,8 @@ internal sealed record HostedApplication(
 /// <summary>Runs one replica through all its epochs, behind one port. During a handover it runs two.</summary>
 internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
 {
+    private static readonly TimeSpan TransferTimeAtStop = TimeSpan.FromMilliseconds(400);
+
     private readonly HostDirectory directory;
     private readonly FrontDoor door;
     private readonly HostServer server;
@@ -100,6 +102,9 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     /// <summary>The replica of the latest chosen epoch that has one here.</summary>
     public EpochReplica? Current => replicas.FindLast(replica => IsChosen(replica.Slot));
 
+    /// <inheritdoc cref="Leadership.Leader"/>
+    public string? Leader => Current is { Node.Completion.IsCompleted: false } replica ? replica.View.Leader : null;
+
     /// <summary>The encoded <see cref="HostStatus"/>.</summary>
     public byte[] Status => status;
 
@@ -113,6 +118,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     {
         // The port is also the lock of a directory that has no node yet.
         door.Open(Address);
+        server.Open();
         directory.Recover();
         await Task.WhenAll(replicas.Select(StartAsync)).WaitAsync(cancellationToken).ConfigureAwait(false);
         if (Current is null)
@@ -126,6 +132,13 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     public Task StopAsync(CancellationToken cancellationToken) => DisposeAsync().AsTask();
 
     public ValueTask DisposeAsync() => new(disposed ??= StopAsync());
+
+    /// <inheritdoc cref="Leadership.TransferAsync"/>
+    public async Task<bool> TransferAsync(TimeSpan patience, CancellationToken cancellation) =>
+        Current?.BeginTransfer() == true
+        && await Changed
+            .UntilAsync(() => Leader is { } next && next != Name, patience, cancellation)
+            .ConfigureAwait(false);
 
     public MemberKeys StandbyKeys() => directory.StandbyKeys ?? anonymous.Value;
 
@@ -414,6 +427,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
 
     private async Task StopAsync()
     {
+        await TransferAsync(TransferTimeAtStop, CancellationToken.None).ConfigureAwait(false);
         await stopping.CancelAsync().ConfigureAwait(false);
         door.Dispose();
         server.Dispose();
@@ -421,5 +435,6 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         await moving.ConfigureAwait(false);
         await installing.WaitAsync().ConfigureAwait(false);
         await Task.WhenAll(replicas.Select(replica => replica.DisposeAsync().AsTask())).ConfigureAwait(false);
+        Changed.Pulse();
     }
 }

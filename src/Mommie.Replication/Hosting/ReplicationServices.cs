@@ -50,6 +50,8 @@ public static class ReplicationServices
                 )
                 .AddKeyedSingleton(directory.Name, (provider, _) => Node(provider))
                 .AddSingleton(Node)
+                .AddKeyedSingleton(directory.Name, (provider, _) => new Leadership(Host(provider)))
+                .AddSingleton(provider => new Leadership(Host(provider)))
                 .AddSingleton<IHostedService>(Host);
         }
 

@@ -1,7 +1,7 @@
 using System.Buffers;
-using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
+using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Messages;
@@ -115,8 +115,7 @@ internal sealed record AnswerBatch(Outcome Outcome, IReadOnlyList<Answer> Answer
             text.Write(answer.Payload.Span);
         }
 
-        var digest = BinaryPrimitives.ReadInt64LittleEndian(SHA256.HashData(text.WrittenSpan));
-        return new(new(position, digest, stateDigest), answers);
+        return new(new(position, (long)ShortHash.Prefix(text.WrittenSpan), stateDigest), answers);
     }
 
     /// <summary>Reads only the outcome; null if the result is malformed.</summary>

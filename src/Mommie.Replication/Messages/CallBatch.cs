@@ -59,6 +59,12 @@ internal enum CallKind : byte
 
     /// <summary>Answer: a <see cref="Handovers.HandoverProgress"/>.</summary>
     Describe,
+
+    /// <summary>Has no effect. Answer: its position, which follows every call that was answered before it was sent.</summary>
+    Barrier,
+
+    /// <summary>As <see cref="Session"/>, but the envelope only names its caller's key, and the lane's host has checked that.</summary>
+    Attested,
 }
 
 /// <summary>One call of a batch.</summary>

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
@@ -9,34 +8,19 @@ using Mommie.Runtime.Modules.Keys;
 
 namespace Mommie.Replication.Network;
 
-/// <summary>A TLS connection to a replica's host, with any number of requests in flight.</summary>
-internal sealed class HostConnection : IDisposable
+/// <summary>A connection to a replica's host, with any number of requests in flight.</summary>
+internal abstract class HostConnection(string pin) : IDisposable
 {
     /// <summary>A host answers every request within this time, if only with <see cref="AnswerStatus.Retry"/>.</summary>
     public static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(4);
 
-    private const int MaxAnswerBytes = 8 << 20;
-
     private static readonly TimeSpan ConnectTime = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan SilenceTime = 2 * AnswerTime;
-
-    private readonly FrameStream frames;
-    private readonly ConcurrentDictionary<int, TaskCompletionSource<Answer>> pending = new();
-    private volatile bool isClosed;
-    private int lastId;
-    private long silentSince;
-
-    private HostConnection(SslStream stream, string pin)
-    {
-        (frames, Pin) = (new(stream), pin);
-        Closed = ReadAsync();
-    }
 
     /// <summary>The hash of the host's key. Unless it is the expected one, only signed answers count and nothing secret is sent.</summary>
-    public string Pin { get; }
+    public string Pin => pin;
 
     /// <summary>Completes when the connection has ended, and never fails.</summary>
-    public Task Closed { get; }
+    public abstract Task Closed { get; }
 
     /// <param name="address">Where the host listens.</param>
     /// <param name="serverName">The tag of an epoch, or <see cref="FrontDoor.Standby"/>.</param>
@@ -63,7 +47,7 @@ internal sealed class HostConnection : IDisposable
                 RemoteCertificateValidationCallback = (_, certificate, _, _) => (pin = PinOf(certificate)) is not null,
             };
             await stream.AuthenticateAsClientAsync(options, deadline.Token).ConfigureAwait(false);
-            return new(stream, pin!);
+            return new TlsConnection(stream, pin!);
         }
         catch
         {
@@ -92,34 +76,11 @@ internal sealed class HostConnection : IDisposable
     }
 
     /// <summary>Throws what <see cref="FrameStream.IsLoss"/> describes.</summary>
-    public async Task<Answer> AskAsync(Request request, ReadOnlyMemory<byte> payload, CancellationToken cancellation)
-    {
-        var (id, now) = (Interlocked.Increment(ref lastId), Environment.TickCount64);
-        var answer = pending[id] = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        try
-        {
-            var since = Interlocked.CompareExchange(ref silentSince, now, 0);
-            if (isClosed || (since != 0 && now - since > SilenceTime.TotalMilliseconds))
-            {
-                throw new TimeoutException("the host does not answer");
-            }
-
-            await frames
-                .WriteAsync(id, (byte)request, payload, cancellation)
-                .WaitAsync(SilenceTime, cancellation)
-                .ConfigureAwait(false);
-            return await answer.Task.WaitAsync(SilenceTime, cancellation).ConfigureAwait(false);
-        }
-        catch (TimeoutException)
-        {
-            Dispose();
-            throw;
-        }
-        finally
-        {
-            pending.TryRemove(id, out _);
-        }
-    }
+    public abstract Task<Answer> AskAsync(
+        Request request,
+        ReadOnlyMemory<byte> payload,
+        CancellationToken cancellation
+    );
 
     /// <summary>Asks for the links after an epoch, until <paramref name="extend"/> takes no more of them.</summary>
     public async Task FollowAsync(
@@ -137,7 +98,7 @@ internal sealed class HostConnection : IDisposable
         }
     }
 
-    public void Dispose() => frames.Dispose();
+    public abstract void Dispose();
 
     private static string? PinOf(X509Certificate? certificate) =>
         certificate is X509Certificate2 known
@@ -164,28 +125,6 @@ internal sealed class HostConnection : IDisposable
         {
             socket.Dispose();
             throw;
-        }
-    }
-
-    private async Task ReadAsync()
-    {
-        try
-        {
-            while (true)
-            {
-                var frame = await frames.ReadAsync(() => MaxAnswerBytes, CancellationToken.None).ConfigureAwait(false);
-                Volatile.Write(ref silentSince, 0);
-                pending.GetValueOrDefault(frame.Id)?.TrySetResult(new((AnswerStatus)frame.Code, frame.Payload));
-            }
-        }
-        catch (Exception e) when (FrameStream.IsLoss(e))
-        {
-            isClosed = true;
-            Dispose();
-            foreach (var answer in pending.Values)
-            {
-                answer.TrySetCanceled();
-            }
         }
     }
 }

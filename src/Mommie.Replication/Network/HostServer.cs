@@ -1,5 +1,7 @@
+using System.Collections.Concurrent;
 using System.Net.Security;
 using System.Net.Sockets;
+using Mommie.Replication.Epochs;
 using Mommie.Replication.Hosting;
 using Mommie.Runtime.Hosting;
 
@@ -16,8 +18,17 @@ internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposa
     private const int MaxOpenRequests = 64;
     private const int MaxStrangerRequests = 2;
 
+    private static readonly ConcurrentDictionary<string, HostServer> ByAddress = new();
+
     private readonly CancellationTokenSource closing = new();
     private readonly LinkedList<Socket> strangers = [];
+
+    /// <summary>Connects to a member's host if it runs in this process; otherwise null.</summary>
+    public static HostConnection? ConnectLocally(string address, Epoch epoch, Member member) =>
+        ByAddress.GetValueOrDefault(address)?.Connect(epoch, member);
+
+    /// <summary>Called once the host has its port.</summary>
+    public void Open() => ByAddress[host.Address] = this;
 
     public void Accept(Socket socket)
     {
@@ -36,7 +47,20 @@ internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposa
         _ = Task.Run(() => ServeAsync(place));
     }
 
-    public void Dispose() => closing.Cancel();
+    public void Dispose()
+    {
+        ByAddress.TryRemove(KeyValuePair.Create(host.Address, this));
+        closing.Cancel();
+    }
+
+    private LocalConnection? Connect(Epoch epoch, Member member) =>
+        host.Name == member.Name && host.Replicas.FirstOrDefault(r => r.Epoch?.Id == epoch.Id) is { } replica
+            ? new(
+                new(host, replica, () => { }),
+                member.TlsPin ?? "",
+                CancellationTokenSource.CreateLinkedTokenSource(closing.Token, replica.Stopping)
+            )
+            : null;
 
     private void Leave(LinkedListNode<Socket> place)
     {

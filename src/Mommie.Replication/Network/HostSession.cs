@@ -4,6 +4,7 @@ using Mommie.Replication.Epochs;
 using Mommie.Replication.Handovers;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Messages;
+using Mommie.Replication.Sessions;
 using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Wire;
@@ -25,6 +26,9 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
     private volatile bool isCaller;
     private volatile string? successor;
 
+    // The key that the caller has proved, if this host may attest its envelopes.
+    private volatile byte[]? attested;
+
     /// <summary>The largest request; null until the other end has authenticated.</summary>
     public int? RequestBytes => isCaller || successor is not null ? replica!.MaxEnvelopeBytes : null;
 
@@ -40,6 +44,7 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
             {
                 Request.Hello => await GreetAsync(ServiceJson.Read<Hello>(payload), ended).ConfigureAwait(false),
                 Request.Submit when isCaller => await SubmitAsync(payload, ended).ConfigureAwait(false),
+                Request.Query when isCaller => await QueryAsync(payload, ended).ConfigureAwait(false),
                 Request.Vouch when isCaller && payload.Length == SHA256.HashSizeInBytes => await VouchAsync(
                         payload,
                         ended
@@ -107,6 +112,7 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
         }
 
         (isCaller, successor) = (!hello.IsMember, hello.IsMember ? next!.Id : null);
+        attested = isCaller && own.Configuration.TrustsHostsFor(hello.Name) ? key : null;
         admitted();
         return Answer.Ok(new[] { (byte)index, replica.Lanes is null ? (byte)0 : (byte)1 });
     }
@@ -118,7 +124,8 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
             return deferral;
         }
 
-        var answer = await replica!.SubmitAsync(envelope, ended).ConfigureAwait(false);
+        var kind = Envelope.NamesKey(envelope, attested) ? CallKind.Attested : CallKind.Session;
+        var answer = await replica!.SubmitAsync(kind, envelope, ended).ConfigureAwait(false);
         if (answer.Status is not (AnswerStatus.Retry or AnswerStatus.Moved))
         {
             return answer;
@@ -130,6 +137,12 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
             .ConfigureAwait(false);
         return await DeferAsync(ended).ConfigureAwait(false) ?? Retry;
     }
+
+    private async Task<Answer> QueryAsync(byte[] batch, CancellationToken ended) =>
+        CallBatch.Decode([new(batch)]) is not { } queries
+            ? Denied
+            : await DeferAsync(ended).ConfigureAwait(false)
+                ?? await replica!.QueryAsync(queries.Calls, ended).ConfigureAwait(false);
 
     private async Task<Answer> VouchAsync(byte[] digest, CancellationToken ended)
     {

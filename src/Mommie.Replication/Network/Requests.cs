@@ -34,6 +34,9 @@ internal enum Request : byte
 
     /// <summary>An <see cref="EnlistRequest"/>. Answer: an <see cref="Enlistment"/>.</summary>
     Enlist,
+
+    /// <summary>A <see cref="Messages.CallBatch"/> of queries, from an admitted caller. Answer: this replica's answers.</summary>
+    Query,
 }
 
 /// <summary>Authenticates a connection.</summary>

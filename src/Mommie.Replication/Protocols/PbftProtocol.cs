@@ -30,7 +30,7 @@ internal sealed class PbftProtocol : ServiceProtocol
     public override int Witnesses(int replicas) => MaxByzantine(replicas) + 1;
 
     public override string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas, Principal? followed) =>
-        core.Value("active") is true ? replicas[(int)((long)core.Value("view")! % replicas.Count)] : null;
+        core is ReplicaCore { Active: true, View: var view } ? replicas[(int)(view % replicas.Count)] : null;
 
     // One of f + 1 Commits is honest, so its batch was prepared, and only a later view can have replaced it.
     protected override IEnumerable<(Principal, long, PagedValue)> RequestsAfter(

@@ -35,7 +35,7 @@ internal sealed class RaftProtocol : ServiceProtocol
         statement.RecordType == AliveType ? statement.Verifiers.First() : null;
 
     public override string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas, Principal? followed) =>
-        core.Value("status") switch
+        ((ReplicaCore)core).Status switch
         {
             Status.Leader => core.Me.Name,
             Status.Follower => followed?.Name,

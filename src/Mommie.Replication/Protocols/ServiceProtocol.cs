@@ -14,7 +14,8 @@ internal abstract class ServiceProtocol
     public const string OpType = "Op";
 
     /// <summary>Every version of each program, oldest first. Stored services name one by its hash, so none is ever removed.</summary>
-    public static IReadOnlyList<ServiceProtocol> All { get; } = [new RaftProtocol(), new PbftProtocol()];
+    public static IReadOnlyList<ServiceProtocol> All { get; } =
+    [new RaftProtocol(), new PbftProtocol(), new RaftProtocol2(), new PbftProtocol2()];
 
     public abstract NodeProgram Program { get; }
 
@@ -25,6 +26,15 @@ internal abstract class ServiceProtocol
 
     /// <summary>Whether replicas have to enforce the limits that honest clients keep to.</summary>
     public abstract bool HasByzantineClients { get; }
+
+    /// <summary>The INPUT that makes a leader hand over; null if the program has none.</summary>
+    public virtual NodeCall? Transfer => null;
+
+    /// <summary>The INPUT that makes a replica truncate its log early; null if the program has none.</summary>
+    public virtual NodeCall? Checkpoint => null;
+
+    /// <summary>The INPUT that begins a round of reads; null if the program has none. The round's number is then an OUTPUT.</summary>
+    public virtual NodeCall? Read => null;
 
     /// <summary>Whether a plan is for one of the service programs.</summary>
     public static bool Runs(Plan plan) => All.Any(protocol => protocol.Program.Hash == plan.ProgramHash);
@@ -79,6 +89,9 @@ internal abstract class ServiceProtocol
     /// <param name="replicas">All replicas.</param>
     /// <param name="followed">Its last <see cref="FollowedBy"/>.</param>
     public abstract string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas, Principal? followed);
+
+    /// <summary>The number of the last round of reads that a replica has begun.</summary>
+    public virtual long LastRoundOf(INodeCore core) => 0;
 
     /// <summary>The requests that a replica has logged and not executed, but that others may have answered, in order.</summary>
     public IEnumerable<(string Client, PagedValue Op)> Unexecuted(NodeCore core, int replicas)

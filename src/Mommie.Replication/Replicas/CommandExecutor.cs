@@ -27,15 +27,25 @@ internal sealed class CommandExecutor<TCommand, TResult>(
 
     public ICheckedState? Checked => machine is ICheckedState { NeedsCheck: true } state ? state : null;
 
+    public Answer Apply(Call call) => Run(call, isQuery: false);
+
+    public Answer Query(Call query) => Run(query, isQuery: true);
+
+    public IReadOnlyList<Page> Snapshot() => machine.Snapshot();
+
+    public void Restore(IReadOnlyList<Page> pages) => machine.Restore(pages);
+
+    public void UseVersion(int version) => machine.UseVersion(version);
+
     // Exceptions are classified after the stack has unwound, when what the command allocated can be collected.
-    public Answer Apply(Call call)
+    private Answer Run(Call call, bool isQuery)
     {
         var (status, step) = (AnswerStatus.Rejected, "the replicas cannot decode the command");
         try
         {
             var command = Decode(call);
             (status, step) = (AnswerStatus.Failed, null);
-            var result = machine.Apply(command);
+            var result = isQuery ? machine.Query(command) : machine.Apply(command);
             step = "the command was executed, but its result cannot be serialised";
             return Encode(call, result);
         }
@@ -45,7 +55,7 @@ internal sealed class CommandExecutor<TCommand, TResult>(
         }
         catch (Exception e)
         {
-            if (MachineFaults.Includes(e))
+            if (!isQuery && MachineFaults.Includes(e))
             {
                 throw;
             }
@@ -53,12 +63,6 @@ internal sealed class CommandExecutor<TCommand, TResult>(
             return Error(status, step ?? $"the state machine threw {e.GetType().Name}", e);
         }
     }
-
-    public IReadOnlyList<Page> Snapshot() => machine.Snapshot();
-
-    public void Restore(IReadOnlyList<Page> pages) => machine.Restore(pages);
-
-    public void UseVersion(int version) => machine.UseVersion(version);
 
     // A client of the first release may still call a service of format 2.
     private static CodecContext.Scope? EnterFormatOf(Call call) =>

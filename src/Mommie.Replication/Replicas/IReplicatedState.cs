@@ -2,7 +2,7 @@ using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Replicas;
 
-/// <summary>The EXTERN functions of both service programs.</summary>
+/// <summary>The EXTERN functions of the service programs.</summary>
 internal interface IReplicatedState
 {
     PagedValue Execute(string client, PagedValue op);

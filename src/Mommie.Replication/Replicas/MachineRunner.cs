@@ -37,10 +37,12 @@ internal sealed class MachineRunner
 
     private UndoJournal? Journal => IsLegacy ? null : journal.Value;
 
-    /// <summary>Must enclose <see cref="Apply"/> and <see cref="Commit"/>.</summary>
+    /// <summary>Must enclose <see cref="Apply"/>, <see cref="Query"/> and <see cref="Commit"/>.</summary>
     public Scope Enter() => new(context);
 
     public Answer Apply(Call command) => Journal is { } undoable ? undoable.Apply(command) : machine.Apply(command);
+
+    public Answer Query(Call query) => machine.Query(query);
 
     /// <inheritdoc cref="UndoJournal.Commit"/>
     public string? Commit() => Journal?.Commit();

@@ -34,7 +34,7 @@ internal static class ReplicaSetup
         try
         {
             Prepare(state, new(keys.DirectoryOf(name)), setup);
-            return setup with { Extension = supervisor };
+            return setup with { Extension = supervisor, CaptureReset = supervisor.CaptureReset };
         }
         catch (Exception e)
         {

@@ -31,23 +31,31 @@ internal sealed class ReplicaSupervisor(
     // Extra digests of the state take at most this share of the time.
     private const int DigestCostFactor = 100;
 
+    // The program's log is truncated early once its executed entries take this much, or an eighth of the state.
+    private const long MinCheckpointBytes = 4 << 20;
+
     private static readonly TimeSpan BusyDigestPeriod = TimeSpan.FromSeconds(5);
 
     private readonly ReplicaFiles files = new(keys.DirectoryOf(name));
     private readonly DigestQuorum digests = new(name, keys.Replicas, keys.Protocol.Witnesses(keys.Replicas.Count));
     private readonly HashSet<Principal> peers = [.. keys.Replicas.Where(r => r != name).Select(r => new Principal(r))];
+    private readonly IReadOnlyList<string> replicas = keys.Replicas;
     private readonly LogLimiter limiter = new();
     private ExtensionHost? host;
     private ExecutionWatch? watch;
+    private ReadQueue? reads;
+    private BusySignal? busy;
     private EpochView? shown;
     private Dissent? outvoted;
     private Principal? followed;
     private long? reported;
+    private long executedBytes;
+    private long stateBytes;
     private long digested;
     private TimeSpan digestedAt;
     private TimeSpan digestPause;
 
-    public string? Leader => keys.Protocol.LeaderOf(Host.Core, keys.Replicas, followed);
+    public string? Leader => keys.Protocol.LeaderOf(Host.Core, replicas, followed);
 
     private ExtensionHost Host => host ?? throw new InvalidOperationException("the replica has no node");
 
@@ -56,7 +64,8 @@ internal sealed class ReplicaSupervisor(
     public void Attach(ExtensionHost host)
     {
         var timing = new ExecutionWatch(files, name, logger);
-        (this.host, watch) = (host, timing);
+        (this.host, watch, reads) = (host, timing, new(host, keys.Protocol, state));
+        busy = keys.Protocol.Family == ReplicationProtocol.Raft ? new(host, peers) : null;
         state.Observer = Vouch;
         host.Meter.CreateObservableCounter(
             "mommie.apply.time",
@@ -100,11 +109,38 @@ internal sealed class ReplicaSupervisor(
             Note(name, outcome);
         }
 
+        executedBytes += op.Length;
         Show();
         return result;
     }
 
-    public PagedValue Snapshot() => state.Snapshot();
+    public PagedValue Snapshot()
+    {
+        var snapshot = state.Snapshot();
+        stateBytes = snapshot.Length;
+        return snapshot;
+    }
+
+    public Action CaptureReset() => state.CaptureReset() + Show;
+
+    /// <inheritdoc cref="ReadQueue"/>
+    public void Read(PendingRead read) => reads!.Add(read);
+
+    /// <summary>Asks a leader to hand over.</summary>
+    public void Transfer() => Host.Call(keys.Protocol.Transfer!);
+
+    public void Emitted(NodeCall output) => reads!.Confirm(output);
+
+    public void Turned()
+    {
+        reads!.Turned();
+        view.ShowLeader(Leader);
+        if (executedBytes > Math.Max(MinCheckpointBytes, stateBytes / 8) && keys.Protocol.Checkpoint is { } checkpoint)
+        {
+            executedBytes = 0;
+            Host.Call(checkpoint);
+        }
+    }
 
     public void Restore(PagedValue snapshot)
     {
@@ -124,7 +160,11 @@ internal sealed class ReplicaSupervisor(
 
     public void Receive(Principal peer, ReadOnlySpan<byte> report)
     {
-        if (
+        if (peers.Contains(peer) && report.SequenceEqual(BusySignal.Report))
+        {
+            busy?.Receive(peer, Leader);
+        }
+        else if (
             IsChecked
             && peers.Contains(peer)
             && report.Length <= MaxReportedOutcomes * Outcome.Size
@@ -172,7 +212,11 @@ internal sealed class ReplicaSupervisor(
         }
     }
 
-    public void Dispose() => watch?.Dispose();
+    public void Dispose()
+    {
+        watch?.Dispose();
+        busy?.Dispose();
+    }
 
     private void Vouch(byte[] envelope, Answer answer)
     {
@@ -195,6 +239,7 @@ internal sealed class ReplicaSupervisor(
     private PagedValue Watched(string client, PagedValue op)
     {
         watch!.Begin(state.Position + 1);
+        (IsChecked ? busy : null)?.Begin();
         try
         {
             var result = state.Execute(client, op);
@@ -205,6 +250,10 @@ internal sealed class ReplicaSupervisor(
         {
             watch.Fail();
             throw;
+        }
+        finally
+        {
+            busy?.End();
         }
     }
 

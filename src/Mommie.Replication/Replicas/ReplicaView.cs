@@ -25,10 +25,14 @@ internal sealed record EpochView(
 internal sealed class ReplicaView(Action changed)
 {
     private volatile EpochView? current;
+    private volatile string? leader;
     private long stepBegan;
 
     /// <summary>Null before format 3.</summary>
     public EpochView? Current => current;
+
+    /// <summary>The replica that leads, as far as this one knows.</summary>
+    public string? Leader => leader;
 
     public AnswerBoard Answers { get; } = new();
 
@@ -44,6 +48,15 @@ internal sealed class ReplicaView(Action changed)
 
         current = view;
         changed();
+    }
+
+    public void ShowLeader(string? name)
+    {
+        if (name != leader)
+        {
+            leader = name;
+            changed();
+        }
     }
 
     private static (long?, long?) StepOf(EpochView? view) => (view?.Record.Serial, view?.Record.Departure?.Step);

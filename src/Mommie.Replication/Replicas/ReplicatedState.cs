@@ -27,6 +27,11 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     private const int AnswerBudget = 256 << 10;
     private const int StateDigestPeriod = 1024;
 
+    private static readonly Answer ClosedAnswer = Answer.Error(
+        AnswerStatus.Closed,
+        "a final backup has closed this service; use the one restored from it"
+    );
+
     private readonly DivergenceDetector reports = new(node, logger);
     private bool isClosed;
     private PinnedSnapshot? pinned;
@@ -89,6 +94,25 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         {
             RestoreMachine(parts);
         }
+    }
+
+    // The backup of a restored epoch stays unread.
+    public Action CaptureReset()
+    {
+        var (origin, empty) = (Origin, Capture(Epoch?.Snapshot() ?? []));
+        return () =>
+        {
+            Restore(empty);
+            Origin = origin;
+        };
+    }
+
+    /// <summary>Answers queries until the answers fill a message. It changes nothing.</summary>
+    public List<Answer> Query(IReadOnlyList<Call> queries)
+    {
+        LoadOrigin();
+        using var scope = machine.Enter();
+        return RunCalls(queries, query => isClosed ? ClosedAnswer : machine.Query(query));
     }
 
     PagedValue IPortableState.Export() => Capture([]);
@@ -273,10 +297,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     private Answer Execute(bool isOperator, bool knowsFormat2, Call call) =>
         (call.Kind, machine.IsLegacy) switch
         {
-            (CallKind.Command or CallKind.Upgrade, _) or (CallKind.ExactCommand, false) when isClosed => Answer.Error(
-                AnswerStatus.Closed,
-                "a final backup has closed this service; use the one restored from it"
-            ),
+            (CallKind.Command or CallKind.Upgrade, _) or (CallKind.ExactCommand, false) when isClosed => ClosedAnswer,
             (CallKind.Command, false) when knowsFormat2 => new(AnswerStatus.Outdated, default),
             (CallKind.Command, _) or (CallKind.ExactCommand, false) => machine.Apply(call),
             (CallKind.AskFormat, false) => Answer.Ok(),

@@ -7,7 +7,7 @@ using Mommie.Replication.Messages;
 
 namespace Mommie.Replication.Sessions;
 
-/// <summary>A caller's batch of calls. It is signed, so whoever submits it needs no trust, and may submit it again.</summary>
+/// <summary>A caller's batch of calls. Whoever submits it may do so again, and needs no trust if it is signed.</summary>
 /// <param name="Caller">The name of the credential.</param>
 /// <param name="Session">Chosen at random by the caller.</param>
 /// <param name="Sequence">Rises within the session.</param>
@@ -27,6 +27,16 @@ internal sealed record Envelope(string Caller, Guid Session, long Sequence, long
 
     public static void Sign(Span<byte> encoded, byte[] digest, SigningKey key) =>
         key.Sign(Purpose.Call, digest).CopyTo(encoded[^SigningKey.SignatureBytes..]);
+
+    /// <summary>Puts the caller's public key in place of a signature.</summary>
+    public static void NameKey(Span<byte> encoded, byte[] key)
+    {
+        encoded[^SigningKey.SignatureBytes..].Clear();
+        key.CopyTo(encoded[^key.Length..]);
+    }
+
+    public static bool NamesKey(ReadOnlySpan<byte> encoded, byte[]? key) =>
+        key is { Length: > 0 } && encoded.EndsWith(key);
 
     public static void Stamp(Span<byte> encoded) =>
         BinaryPrimitives.WriteInt64LittleEndian(encoded, ServiceClock.Local);

@@ -11,19 +11,22 @@ internal interface ISessionApplication : IPortableState
 {
     SessionTable Sessions { get; }
 
+    /// <summary>How many batches have been executed, the present one included.</summary>
+    long Position { get; }
+
     /// <summary>Executes calls until their answers fill a message. <paramref name="intercept"/> may answer a call instead.</summary>
     IReadOnlyList<Answer> Run(bool isOperator, IReadOnlyList<Call> calls, Func<Call, Answer?> intercept);
 }
 
 /// <summary>
 /// Executes a batch of service format 3. Its lane has no authority: envelopes are signed by their callers, and the steps of a
-/// handover by replicas.
+/// handover by replicas. Only where no replica may be Byzantine can a host attest an ordinary caller's envelope instead.
 /// </summary>
 /// <param name="application">The application.</param>
 /// <param name="epoch">The state of its epoch.</param>
 /// <param name="lane">The protocol's client that submitted the batch.</param>
 /// <param name="isSkipped">Whether the operator has skipped it.</param>
-/// <param name="observe">Is given the digest and the final answer of each authentic envelope.</param>
+/// <param name="observe">Is given the digest and the final answer of each envelope with a valid signature.</param>
 internal sealed class SessionExecutor(
     ISessionApplication application,
     EpochState epoch,
@@ -50,8 +53,9 @@ internal sealed class SessionExecutor(
     public Answer Execute(Call call, IEnumerable<Page> attached) =>
         (call.Kind, call.Payload.Length) switch
         {
-            (CallKind.Session, _) => Deferral ?? Open(call.Payload),
+            (CallKind.Session or CallKind.Attested, _) => Deferral ?? Open(call),
             (CallKind.Tick, sizeof(long)) => Tick(call.Payload.Span),
+            (CallKind.Barrier, 0) => Answer.Ok(Call.Of(default, application.Position).Payload),
             (CallKind.Certificate, _) => With<Certificate>(call, Present),
             (CallKind.Import, sizeof(long)) => Import(
                 BinaryPrimitives.ReadInt64LittleEndian(call.Payload.Span),
@@ -76,17 +80,23 @@ internal sealed class SessionExecutor(
         return execute(argument);
     }
 
-    private Answer Open(ReadOnlyMemory<byte> encoded)
+    private Answer Open(Call call)
     {
+        var encoded = call.Payload;
         if (Envelope.Decode(encoded) is not { } envelope)
         {
             return new(AnswerStatus.Denied, default);
         }
 
-        var digest = Envelope.DigestOf(encoded.Span);
+        var digest = call.Kind == CallKind.Session ? Envelope.DigestOf(encoded.Span) : null;
         var isOperator = envelope.Caller == Configuration.Operator.Name;
         var key = isOperator ? Configuration.Operator.Key : Sessions.Callers.GetValueOrDefault(envelope.Caller);
-        if (!Envelope.IsSignedBy(encoded.Span, digest, key))
+        var isAuthentic = digest is null
+            ? Configuration.TrustsHostsFor(envelope.Caller)
+                && Configuration.Members.Any(member => member.Lanes.Contains(lane))
+                && Envelope.NamesKey(encoded.Span, key)
+            : Envelope.IsSignedBy(encoded.Span, digest, key);
+        if (!isAuthentic)
         {
             return new(AnswerStatus.Denied, default);
         }
@@ -94,9 +104,13 @@ internal sealed class SessionExecutor(
         Tick(encoded.Span);
         var answer = Sessions.Execute(
             envelope,
-            () => application.Run(isOperator, envelope.Calls, call => Intercept(isOperator, call))
+            () => application.Run(isOperator, envelope.Calls, inner => Intercept(isOperator, inner))
         );
-        observe?.Invoke(digest, answer);
+        if (digest is not null)
+        {
+            observe?.Invoke(digest, answer);
+        }
+
         return answer;
     }
 

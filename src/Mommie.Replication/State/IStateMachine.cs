@@ -23,6 +23,16 @@ public interface IStateMachine<in TCommand, out TResult>
     /// <exception cref="CommandRejectedException">The command is invalid; the caller gets the message.</exception>
     TResult Apply(TCommand command);
 
+    /// <summary>Answers a read-only command at one replica, outside the log. By default it is rejected.</summary>
+    /// <remarks>
+    /// It must not change the state, and must return what <see cref="Apply"/> would: a service that cannot read outside its log
+    /// passes the query to <see cref="Apply"/> instead.
+    /// </remarks>
+    /// <param name="query">The command.</param>
+    /// <returns>The result.</returns>
+    /// <exception cref="CommandRejectedException">The command is invalid or would write; the caller gets the message.</exception>
+    TResult Query(TCommand query) => throw CommandRejectedException.NoQuery(this);
+
     /// <summary>Captures the state. Equal states must give equal pages, whatever their history.</summary>
     /// <returns>The pages. One that is returned again is not hashed, stored or sent again.</returns>
     IReadOnlyList<Page> Snapshot();

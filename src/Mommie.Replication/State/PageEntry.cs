@@ -53,7 +53,11 @@ internal readonly record struct PageEntry(ReadOnlyMemory<byte> Key, ReadOnlyMemo
             var keyLength = BinaryPrimitives.ReadInt32LittleEndian(page[offset..]);
             var size = Prefix + keyLength + Prefix;
             size += BinaryPrimitives.ReadInt32LittleEndian(page[(offset + Prefix + keyLength)..]);
-            var order = page.Slice(offset + Prefix, keyLength).SequenceCompareTo(key);
+            var stored = page.Slice(offset + Prefix, keyLength);
+            var order =
+                keyLength > 0 && !key.IsEmpty && stored[0] != key[0]
+                    ? stored[0] - key[0]
+                    : stored.SequenceCompareTo(key);
             if (order >= 0)
             {
                 return (offset, order == 0 ? size : 0);

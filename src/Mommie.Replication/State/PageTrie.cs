@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using System.Security.Cryptography;
+using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.State;
@@ -21,14 +21,8 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
     public long ByteCount { get; private set; }
 
     // Cryptographic, because callers choose the keys and could otherwise fill one page without bound.
-    public static ulong Hash(ReadOnlySpan<byte> key)
-    {
-        Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
-        SHA256.HashData(key, hash);
-        return BinaryPrimitives.ReadUInt64BigEndian(hash);
-    }
+    public static ulong Hash(ReadOnlySpan<byte> key) => BinaryPrimitives.ReverseEndianness(ShortHash.Prefix(key));
 
-    /// <summary>The entry of a key; valid until the next write.</summary>
     public PageEntry? Find(ulong hash, ReadOnlySpan<byte> key)
     {
         var node = root;

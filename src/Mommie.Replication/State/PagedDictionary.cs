@@ -180,7 +180,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
             {
                 trie.Set(hash, entry);
             }
-            else
+            else if (trie.Count > 0)
             {
                 trie.Remove(hash, entry.Key.Span);
             }

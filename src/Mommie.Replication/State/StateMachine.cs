@@ -35,6 +35,9 @@ public abstract class StateMachine<TState, TCommand, TResult>(TState initial)
     public abstract TResult Apply(TCommand command);
 
     /// <inheritdoc/>
+    public virtual TResult Query(TCommand query) => throw CommandRejectedException.NoQuery(this);
+
+    /// <inheritdoc/>
     public IReadOnlyList<Page> Snapshot() => [.. codec.Encode(State).Chunk(PageBytes).Select(part => new Page(part))];
 
     /// <inheritdoc/>

@@ -26,6 +26,9 @@ internal sealed class DirectEpoch
     private long operatorSequence;
 
     public DirectEpoch(DirectEpoch? predecessor = null, long serial = 1, params Caller[] callers)
+        : this(maxByzantine: 1, predecessor, serial, callers) { }
+
+    public DirectEpoch(int maxByzantine, DirectEpoch? predecessor = null, long serial = 1, params Caller[] callers)
     {
         var configuration = new Configuration
         {
@@ -34,7 +37,7 @@ internal sealed class DirectEpoch
             Serial = predecessor is null ? 0 : serial,
             Predecessor = predecessor?.Epoch.Id ?? "",
             Program = "PbftService",
-            MaxByzantine = 1,
+            MaxByzantine = maxByzantine,
             Members = [.. keys.Select((key, i) => new Member($"r{i}", "", key.Public, "", [$"lane{i}"]))],
             Operator = new("operator", OperatorKey.Public),
             Callers = predecessor is null ? [new("caller", CallerKey.Public)] : callers,

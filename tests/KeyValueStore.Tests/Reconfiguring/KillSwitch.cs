@@ -30,8 +30,7 @@ internal static class KillSwitch
             var woken = host.Wake.Next;
             var records = host.Replicas.Select(replica => replica.View.Current?.Record).OfType<EpochRecord>().ToList();
             foreach (
-                var step in Enum.GetValues<HandoverStep>()
-                    .Where(step => records.Exists(record => IsAt(record, step)))
+                var step in Enum.GetValues<HandoverStep>().Where(step => records.Exists(record => IsAt(record, step)))
             )
             {
                 Fire(FileOf(keys, step));

@@ -47,7 +47,7 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
             "--encrypt"
         );
 
-        Assert.Contains("epoch 1 runs PbftService on r1, r2, r3, r4", said);
+        Assert.Contains("epoch 1 runs PbftService2 on r1, r2, r3, r4", said);
         await load.VerifyAsync();
         Assert.Equal(await busy.InvokeAsync(new("get"), Cancel), await idle.InvokeAsync(new("get"), Cancel));
         await service.RetiredAsync();

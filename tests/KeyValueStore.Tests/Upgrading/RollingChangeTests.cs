@@ -24,8 +24,8 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData("raft", "RaftService", "electionTimeout=1500ms")]
-    [InlineData("pbft", "PbftService", "requestTimeout=1500ms")]
+    [InlineData("raft", "RaftService2", "electionTimeout=1500ms")]
+    [InlineData("pbft", "PbftService2", "requestTimeout=1500ms")]
     public async Task A_timeout_change_and_an_upgrade_refuse_no_call(string protocol, string program, string timeout)
     {
         TestTier.SkipUnlessLong("restarts each replica three times");
@@ -62,7 +62,7 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
 
     private static async Task ChangeTimeoutAsync(StoreProcesses store, string protocol, string program, string timeout)
     {
-        string[] source = [$"specs/Services/{program}.mommie", "--deployment", $"specs/Services/{protocol}.deploy"];
+        string[] source = [$"specs/Services/{program}.mommie", "--deployment", $"specs/Services/{protocol}2.deploy"];
         await Tool.MommieAsync(["keys", .. source, "--update", "-o", store.Keys, "--timeout", timeout]);
         await RestartEachAsync(store);
         var status = await store.StatusAsync();

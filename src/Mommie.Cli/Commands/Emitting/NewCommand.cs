@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.RegularExpressions;
 using Mommie.Api;
 using Mommie.Cli.Rendering;
+using Mommie.Replication.Protocols;
 using Mommie.Tooling.Input;
 
 namespace Mommie.Cli.Commands;
@@ -39,7 +40,10 @@ internal static partial class NewCommand
 
     private static ExitCode WriteServices(IRenderer renderer, string directory)
     {
-        string[] names = ["RaftService.mommie", "raft.deploy", "PbftService.mommie", "pbft.deploy"];
+        string[] names =
+        [
+            .. ServiceProtocol.All.SelectMany(p => new[] { $"{p.Program.Name}.mommie", p.DeploymentFile }),
+        ];
         Files.WriteFolder(directory, names.ToDictionary(file => file, file => Page.Resource($"services/{file}")));
         foreach (var file in names)
             renderer.Line($"wrote {Path.Combine(directory, file)}");

@@ -22,9 +22,14 @@ public sealed class KeyValueStore : IStateMachine<Command, Answer>
         command switch
         {
             Put put => new(values[put.Key] = put.Value),
-            Get get => new(values.GetValueOrDefault(get.Key)),
-            _ => throw new CommandRejectedException("unknown command"),
+            _ => Query(command),
         };
+
+    // A query changes nothing, so one replica can answer it without writing to its disk.
+    public Answer Query(Command query) =>
+        query is Get get
+            ? new(values.GetValueOrDefault(get.Key))
+            : throw new CommandRejectedException("unknown command");
 
     public IReadOnlyList<Page> Snapshot() => values.Snapshot();
 

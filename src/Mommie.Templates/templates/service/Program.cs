@@ -32,7 +32,10 @@ async Task<IResult> InvokeAsync(HttpRequest request, Func<string[], Command> com
     var path = Array.ConvertAll(target.Split('?')[0].TrimEnd('/').Split('/'), Uri.UnescapeDataString);
     try
     {
-        return Results.Ok(await client.InvokeAsync(commandOf(path), request.HttpContext.RequestAborted));
+        var (command, aborted) = (commandOf(path), request.HttpContext.RequestAborted);
+        return Results.Ok(
+            await (command is Get ? client.QueryAsync(command, aborted) : client.InvokeAsync(command, aborted))
+        );
     }
     catch (Exception e) when (e is CallRefusedException or CommandRejectedException)
     {

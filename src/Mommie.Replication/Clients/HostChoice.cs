@@ -1,0 +1,24 @@
+namespace Mommie.Replication.Clients;
+
+/// <summary>The host that a caller tries first: the last that answered, but its own again after a while.</summary>
+/// <param name="home">The index of its own host in the present epoch; negative if it has none.</param>
+/// <param name="start">The index to begin with otherwise.</param>
+internal sealed class HostChoice(Func<int> home, int start)
+{
+    private const long AwayMilliseconds = 5000;
+
+    private int last = start;
+    private long returnsAt;
+
+    public int First => Environment.TickCount64 >= returnsAt && home() is >= 0 and var own ? own : last;
+
+    public void Answered(int host)
+    {
+        if (host != home() && Environment.TickCount64 >= returnsAt)
+        {
+            returnsAt = Environment.TickCount64 + AwayMilliseconds;
+        }
+
+        last = host;
+    }
+}

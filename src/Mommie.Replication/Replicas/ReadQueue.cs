@@ -1,0 +1,86 @@
+using System.Buffers;
+using Mommie.Replication.Handovers;
+using Mommie.Replication.Messages;
+using Mommie.Replication.Protocols;
+using Mommie.Runtime.Hosting.Nodes;
+using Mommie.Runtime.Nodes;
+
+namespace Mommie.Replication.Replicas;
+
+/// <summary>A batch of queries that waits at a replica.</summary>
+/// <param name="Queries">The queries.</param>
+/// <param name="Barrier">The position from which they may run; null if they need a round of reads.</param>
+internal sealed record PendingRead(IReadOnlyList<Call> Queries, long? Barrier)
+{
+    /// <summary>The answers, or why there are none. Whoever gives up completes it.</summary>
+    public TaskCompletionSource<Answer> Answer { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+}
+
+/// <summary>
+/// Runs queries once the replica's state reflects every write that was answered before they arrived. One round of reads is
+/// open at a time, and the next serves all that arrive meanwhile. Runs on the event loop.
+/// </summary>
+internal sealed class ReadQueue(ExtensionHost host, ServiceProtocol protocol, ReplicatedState state)
+{
+    private readonly List<(PendingRead Read, long Round)> waiting = [];
+    private long requested;
+    private long confirmed;
+    private bool hasTurned;
+
+    public void Add(PendingRead read)
+    {
+        // Until INIT has run, the number of the last round may be that of an earlier life.
+        if (!hasTurned)
+        {
+            read.Answer.TrySetResult(new(AnswerStatus.Retry, default));
+            return;
+        }
+
+        waiting.Add((read, read.Barrier is null ? protocol.LastRoundOf(host.Core) + 1 : 0));
+        BeginRoundIfDue();
+    }
+
+    /// <summary>Takes the OUTPUT that ends a round.</summary>
+    public void Confirm(NodeCall readable) => confirmed = Math.Max(confirmed, (long)readable.Arguments[0]);
+
+    public void Turned()
+    {
+        hasTurned = true;
+        if (waiting.Count > 0)
+        {
+            waiting.RemoveAll(entry => entry.Read.Answer.Task.IsCompleted || TryServe(entry.Read, entry.Round));
+            BeginRoundIfDue();
+        }
+    }
+
+    private void BeginRoundIfDue()
+    {
+        if (requested <= confirmed && waiting.Count > 0 && waiting[^1].Round > confirmed)
+        {
+            requested = protocol.LastRoundOf(host.Core) + 1;
+            host.Call(protocol.Read!);
+        }
+    }
+
+    // A sealed epoch still has a leader, but its successor may have answered writes.
+    private bool TryServe(PendingRead read, long round)
+    {
+        if (round > confirmed || read.Barrier > state.Position)
+        {
+            return false;
+        }
+
+        var answer =
+            state.Epoch?.Record.Phase == Phase.Serving ? Run(read.Queries) : new Answer(AnswerStatus.Retry, default);
+        host.AfterFlush(() => read.Answer.TrySetResult(answer));
+        return true;
+    }
+
+    private Answer Run(IReadOnlyList<Call> queries)
+    {
+        var answers = state.Query(queries);
+        var buffer = new ArrayBufferWriter<byte>(1 + answers.Sum(answer => answer.Size));
+        Answer.WriteAll(buffer, answers);
+        return Answer.Ok(buffer.WrittenMemory);
+    }
+}

@@ -1,0 +1,57 @@
+using Mommie.Replication;
+using Xunit;
+
+namespace KeyValueStore.Tests;
+
+/// <summary>Who leads, and leadership transfer.</summary>
+public sealed class LeadershipTests : IDisposable
+{
+    private readonly Scratch scratch = new();
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(ReplicationProtocol.Raft)]
+    [InlineData(ReplicationProtocol.Pbft)]
+    public async Task A_leader_hands_over_and_the_application_is_told(ReplicationProtocol protocol)
+    {
+        await using var service = LocalService.Create(scratch["keys"], protocol);
+        await service.StartAsync<TestMachine>();
+        await using var client = service.Connect();
+        await client.InvokeAsync(new("count"), Cancel);
+        var first = await service.LeaderAsync();
+        var (leader, follower) = (
+            service.LeadershipOf(first),
+            service.LeadershipOf(service.Replicas.First(r => r != first))
+        );
+        Assert.False(await follower.TransferAsync(Cancel));
+
+        var told = follower.WatchAsync(Cancel).FirstAsync(name => name is not null && name != first, Cancel).AsTask();
+        Assert.True(await leader.TransferAsync(Cancel));
+        Assert.False(leader.IsLeader);
+        Assert.Equal(leader.Leader, await told.WaitAsync(TimeSpan.FromSeconds(60), Cancel));
+        Assert.Equal("2", await client.InvokeAsync(new("count"), Cancel));
+    }
+
+    [Fact]
+    public async Task A_command_that_outlasts_the_election_timeout_costs_no_election()
+    {
+        TestTier.SkipUnlessLong("waits for timeouts");
+        await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Raft);
+        await service.StartAsync<TestMachine>();
+        await using var client = service.Connect();
+        await client.InvokeAsync(new("count"), Cancel);
+        var before = await TermsAsync();
+        await client.InvokeAsync(new("crawl"), Cancel);
+        await client.InvokeAsync(new("crawl"), Cancel);
+        await client.InvokeAsync(new("count"), Cancel);
+        Assert.Equal(before, await TermsAsync());
+
+        async Task<string?> TermsAsync() =>
+            (await Task.WhenAll(service.Replicas.Select(r => service.NodeOf(r).StatusAsync()))).Max(s =>
+                s.Variables.Single(v => v.Name == "term").Value
+            );
+    }
+
+    public void Dispose() => scratch.Dispose();
+}
