@@ -1,4 +1,5 @@
 using Mommie.Replication;
+using Mommie.Replication.Protocols;
 using Xunit;
 
 namespace KeyValueStore.Tests;
@@ -32,6 +33,12 @@ public sealed class LeadershipTests : IDisposable
         Assert.Equal(leader.Leader, await told.WaitAsync(TimeSpan.FromSeconds(60), Cancel));
         Assert.Equal("2", await client.InvokeAsync(new("count"), Cancel));
     }
+
+    [Theory]
+    [InlineData(ReplicationProtocol.Raft)]
+    [InlineData(ReplicationProtocol.Pbft)]
+    public void The_warm_up_has_calls_answered_under_two_leaders(ReplicationProtocol protocol) =>
+        Assert.Equal(["r1", "r2"], LeaderWarmUp.Run(ServiceProtocol.Of(protocol)));
 
     [Fact]
     public async Task A_command_that_outlasts_the_election_timeout_costs_no_election()

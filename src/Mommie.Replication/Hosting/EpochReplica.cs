@@ -109,7 +109,11 @@ internal sealed class EpochReplica : IAsyncDisposable
     /// <summary>Whether the node, or every lane, had to stop.</summary>
     public bool HasFailed => Node.Completion.IsFaulted || Lanes?.HasFailed == true;
 
-    public Task StartAsync() => Task.WhenAll(Node.StartAsync(), Lanes?.StartAsync() ?? Task.CompletedTask);
+    public Task StartAsync()
+    {
+        LeaderWarmUp.Start(protocol);
+        return Task.WhenAll(Node.StartAsync(), Lanes?.StartAsync() ?? Task.CompletedTask);
+    }
 
     /// <summary>What the replica vouches for now. One thread at a time may ask.</summary>
     public IReadOnlyList<Certificate> Facts()
