@@ -6,13 +6,11 @@ Needs Linux and Release builds of samples/KeyValueStore and tests/Mommie.Benchma
 import argparse
 import base64
 import json
-import os
 import random
 import re
 import shlex
 import shutil
 import signal
-import socket
 import subprocess
 import sys
 import tempfile

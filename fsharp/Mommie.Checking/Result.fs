@@ -248,6 +248,8 @@ type ModelResult =
         DistinctStates: int64
         /// duplicates included; of a simulation, the states that the walks passed through
         GeneratedStates: int64
+        /// the states of the liveness search that violated a property, or left it undecided
+        LivenessStates: int64 option
         /// the length of the longest run explored (0: only initial states); of breadth-first search, of the longest shortest run
         Depth: int
         /// the reductions that were on, by name
@@ -255,7 +257,7 @@ type ModelResult =
         /// what was restricted, as sentences; includes BOUND when it cut
         Bounds: string list
         /// those of the restrictions that a line of the MODEL widens
-        Limits: Mommie.Core.Semantics.Plan.Limit list
+        Limits: Mommie.Core.Semantics.Restrictions.Limit list
         /// of a simulation, the steps taken
         Coverage: Coverage list
         Violation: Violation option

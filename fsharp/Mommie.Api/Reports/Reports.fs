@@ -257,6 +257,8 @@ type ModelReport =
         DistinctStates: int64
         /// Duplicates included; of a simulation, the states that the walks passed through.
         GeneratedStates: int64
+        /// The states of the liveness search that violated a property, or left it undecided; 0 if there is none.
+        LivenessStates: int64
         Depth: int
         Seconds: float
         /// The reductions in force, by the names that `--no-reduce` takes.

@@ -289,6 +289,7 @@ let model
         Simulation = simulation r
         DistinctStates = r.DistinctStates
         GeneratedStates = r.GeneratedStates
+        LivenessStates = defaultArg r.LivenessStates 0L
         Depth = r.Depth
         Seconds = seconds
         Reductions = strings r.Reductions

@@ -25,6 +25,99 @@ type Lasso =
 
 let private stutter = -2
 
+/// Visits the strongly connected components that `roots` reach, by Tarjan's algorithm without recursion. Nodes are below `size`.
+let private eachComponent
+    (size: int)
+    (successors: int -> List<Hop>)
+    (roots: int seq)
+    (found: HashSet<int> -> unit)
+    : unit =
+    let index = Array.create size -1
+    let low = Array.zeroCreate<int> size
+    let onStack = System.Collections.BitArray size
+    let stack = Stack<int>()
+    let mutable counter = 0
+
+    let visit root =
+        let frames = Stack<struct (int * List<Hop> * int)>()
+
+        let openNode node =
+            index[node] <- counter
+            low[node] <- counter
+            counter <- counter + 1
+            stack.Push node
+            onStack[node] <- true
+            frames.Push(struct (node, successors node, 0))
+
+        openNode root
+
+        while frames.Count > 0 do
+            let struct (node, next, i) = frames.Pop()
+
+            if i < next.Count then
+                frames.Push(struct (node, next, i + 1))
+                let other = next[i].To
+
+                if index[other] = -1 then
+                    openNode other
+                elif onStack[other] then
+                    low[node] <- min low[node] index[other]
+            else
+                if low[node] = index[node] then
+                    let component' = HashSet<int>()
+                    let mutable go = true
+
+                    while go do
+                        let member' = stack.Pop()
+                        onStack[member'] <- false
+                        component'.Add member' |> ignore
+                        go <- member' <> node
+
+                    found component'
+
+                if frames.Count > 0 then
+                    let struct (above, _, _) = frames.Peek()
+                    low[above] <- min low[above] low[node]
+
+    for node in roots do
+        if index[node] = -1 then
+            visit node
+
+/// The shortest path of at least one hop inside a component, from a node to a hop that is wanted.
+let private shortestPath
+    (successors: int -> List<Hop>)
+    (inside: HashSet<int>)
+    (from: int)
+    (wanted: Hop -> bool)
+    : Hop list =
+    let came = Dictionary<int, struct (int * Hop)>()
+    let queue = Queue<int>([ from ])
+    let mutable result = None
+
+    let rec back node (acc: Hop list) =
+        if node = from && not acc.IsEmpty then
+            acc
+        else
+            let struct (previous, hop) = came[node]
+
+            if previous = from then
+                hop :: acc
+            else
+                back previous (hop :: acc)
+
+    while result.IsNone && queue.Count > 0 do
+        let node = queue.Dequeue()
+
+        for h in successors node do
+            if result.IsNone && inside.Contains h.To then
+                if wanted h then
+                    result <- Some((if node = from then [] else back node []) @ [ h ])
+                elif h.To <> from && not (came.ContainsKey h.To) then
+                    came[h.To] <- struct (node, h)
+                    queue.Enqueue h.To
+
+    result |> Option.defaultValue []
+
 /// A lasso that the automaton accepts and that is fair; None: there is none.
 let find (graph: Graph) (conditions: Condition[]) (automaton: Automaton) : Lasso option =
     let n = graph.States.Length
@@ -131,101 +224,24 @@ let find (graph: Graph) (conditions: Condition[]) (automaton: Automaton) : Lasso
 
             left.Count = 0)
 
-    // Tarjan's algorithm without recursion, on the steps that are not untimely.
-    let index = Array.create (n * width) -1
-    let low = Array.zeroCreate<int>(n * width)
-    let onStack = System.Collections.BitArray(n * width)
-    let stack = Stack<int>()
-    let mutable counter = 0
     let mutable best: (int * HashSet<int>) option = None
 
-    let visit root =
-        let frames = Stack<struct (int * List<Hop> * int)>()
+    eachComponent (n * width) (successors true) order (fun component' ->
+        let first = component' |> Seq.map (fun m -> rank[m]) |> Seq.min
 
-        let openNode node =
-            index[node] <- counter
-            low[node] <- counter
-            counter <- counter + 1
-            stack.Push node
-            onStack[node] <- true
-            frames.Push(struct (node, successors true node, 0))
-
-        openNode root
-
-        while frames.Count > 0 do
-            let struct (node, next, i) = frames.Pop()
-
-            if i < next.Count then
-                frames.Push(struct (node, next, i + 1))
-                let other = next[i].To
-
-                if index[other] = -1 then
-                    openNode other
-                elif onStack[other] then
-                    low[node] <- min low[node] index[other]
-            else
-                if low[node] = index[node] then
-                    let component' = HashSet<int>()
-                    let mutable go = true
-
-                    while go do
-                        let member' = stack.Pop()
-                        onStack[member'] <- false
-                        component'.Add member' |> ignore
-                        go <- member' <> node
-
-                    let first = component' |> Seq.map (fun m -> rank[m]) |> Seq.min
-
-                    if
-                        (match best with
-                         | Some(r, _) -> first < r
-                         | None -> true)
-                        && accepted component'
-                    then
-                        best <- Some(first, component')
-
-                if frames.Count > 0 then
-                    let struct (above, _, _) = frames.Peek()
-                    low[above] <- min low[above] low[node]
-
-    for node in order do
-        if index[node] = -1 then
-            visit node
+        if
+            (match best with
+             | Some(r, _) -> first < r
+             | None -> true)
+            && accepted component'
+        then
+            best <- Some(first, component'))
 
     best
     |> Option.map (fun (first, inside) ->
         let start = order[first]
 
-        // The shortest way inside the component from a node by at least one hop to what is wanted.
-        let towards (from: int) (wanted: Hop -> bool) : Hop list =
-            let came = Dictionary<int, struct (int * Hop)>()
-            let queue = Queue<int>([ from ])
-            let mutable result = None
-
-            let rec back node (acc: Hop list) =
-                if node = from && not acc.IsEmpty then
-                    acc
-                else
-                    let struct (previous, hop) = came[node]
-
-                    if previous = from then
-                        hop :: acc
-                    else
-                        back previous (hop :: acc)
-
-            while result.IsNone && queue.Count > 0 do
-                let node = queue.Dequeue()
-
-                for h in successors true node do
-                    if result.IsNone && inside.Contains h.To then
-                        if wanted h then
-                            result <- Some((if node = from then [] else back node []) @ [ h ])
-                        elif h.To <> from && not (came.ContainsKey h.To) then
-                            came[h.To] <- struct (node, h)
-                            queue.Enqueue h.To
-
-            result |> Option.defaultValue []
-
+        let towards = shortestPath (successors true) inside
         let cycle = List<Hop>()
 
         let nodes () =

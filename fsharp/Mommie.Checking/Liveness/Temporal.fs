@@ -3,6 +3,7 @@ module internal Mommie.Checking.Liveness.Temporal
 
 open System.Collections.Generic
 open Mommie.Core.Text
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Plan
@@ -94,7 +95,25 @@ let private told (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Trace
 
 let private mostReasons: int = 8
 
-/// What could be done in the cycle, is not, and why a fair run may leave it undone.
+/// Whether the transition changes a variable that the property reads.
+let private affects (program: Program) (property: Property) (t: Transition) : bool =
+    let reads = Reads.inProgram program [ property.Formula ]
+
+    let isRead (variable: string) : bool =
+        reads
+        |> Set.exists (function
+            | Reads.Source.NodeVariable(_, name) -> name = variable
+            | _ -> false)
+
+    Walk.statements t.Body
+    |> Seq.exists (fun s ->
+        match s.Node with
+        | Assign(variable, _)
+        | AssignAt(variable, _, _) -> isRead variable
+        | _ -> false)
+
+/// What is not done in the cycle, and why a fair run may leave it undone. The likeliest cause comes first: what could happen and need
+/// not, then what would change the property's variables.
 let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : NamedValue list =
     let world = started.World
     let live = world.Plan.Live.Value
@@ -212,11 +231,13 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
                             && not (firedOnTheWay.Contains(i, k))
                             && not (result.Exists(fun r -> r.Name = name))
                         then
-                            name, i, k
+                            not (affects world.Program live.Property t.Transition), name, i, k
         ]
 
     // What could happen and need not says more than what cannot happen, so it is never crowded out.
-    for name, i, k in disabled |> List.sort |> List.truncate (max 0 (mostReasons - result.Count)) do
+    result.Sort(fun a b -> compare a.Name b.Name)
+
+    for _, name, i, k in disabled |> List.sort |> List.truncate (max 0 (mostReasons - result.Count)) do
         let instance = world.Instances[i]
 
         let sure =
@@ -224,7 +245,7 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
 
         say name (explainer.NotEnabled(i, k, last, sure)).Message
 
-    result |> Seq.sortBy _.Name |> Seq.truncate mostReasons |> List.ofSeq
+    result |> Seq.truncate mostReasons |> List.ofSeq
 
 let private violation (started: Started) (graph: Graph) (case: Case) (lasso: Cycles.Lasso) : Violation =
     let property = started.World.Plan.Live.Value.Property

@@ -36,6 +36,13 @@ let private fixOf (kind: ErrorKind) : string =
 /// Adds the fix for an evaluation error.
 let withFix (kind: ErrorKind) (d: Diagnostic) : Diagnostic = Diagnostic.withMend (fixOf kind) d
 
+/// A liveness counterexample's `never: NODE.TRANSITION` or `never: NODE gets RECORD`, as a clause.
+let private reason (x: Trace.NamedValue) : string option =
+    match x.Name.Split ' ', x.Value with
+    | [| "never:"; transition |], TraceValue.Datum.String why -> Some $"{transition} never fires: {why}"
+    | [| "never:"; node; "gets"; record |], TraceValue.Datum.String why -> Some $"{node} never gets {record}: {why}"
+    | _ -> None
+
 /// The diagnostic that every format shows for a violation. `cause` is known of an evaluation error, unless the run comes from a trace file.
 let diagnostic (model: string) (v: Trace.Violated) (run: Trace.Trace) (cause: ErrorKind option) : Diagnostic =
     let violated = $"{v.Property} is violated"
@@ -55,10 +62,18 @@ let diagnostic (model: string) (v: Trace.Violated) (run: Trace.Trace) (cause: Er
         | 1 -> "1 step"
         | count -> count.ToString("N0", CultureInfo.InvariantCulture) + " steps"
 
-    let values =
-        match v.Values |> List.map (fun x -> $"{x.Name} = {TraceValue.show x.Value}") with
+    let reasons, values = v.Values |> List.partition (reason >> Option.isSome)
+
+    let bindings =
+        match values |> List.map (fun x -> $"{x.Name} = {TraceValue.show x.Value}") with
         | [] -> ""
         | shown -> " with " + String.concat ", " shown
+
+    let message =
+        match List.choose reason reasons with
+        | [] -> v.Message + bindings
+        | cause :: others ->
+            $"""{cause}. {v.Message}{bindings}{others |> List.map ((+) ". Also, ") |> String.concat ""}"""
 
     let make =
         if v.Kind = "witness" || v.Kind = "scenario" then
@@ -66,5 +81,5 @@ let diagnostic (model: string) (v: Trace.Violated) (run: Trace.Trace) (cause: Er
         else
             Diagnostic.error
 
-    make code v.Span $"{headline} in MODEL {model} after {steps}: {v.Message}{values}"
+    make code v.Span $"{headline} in MODEL {model} after {steps}: {message}"
     |> Option.foldBack withFix cause

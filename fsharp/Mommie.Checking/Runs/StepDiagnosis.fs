@@ -105,6 +105,50 @@ let missing (world: World) (state: State) (node: Value) (s: Statement) : string 
         else
             None
 
+let private at (span: Span) (message: string) : Reason = { Span = span; Message = message }
+
+/// An argument of the call that the trace omits, or that the MODEL does not have.
+let private wrongArgument (world: World) (t: Transition) (wanted: Map<string, Datum>) : Reason option =
+    match t.On with
+    | Some(input, binders) ->
+        let unknown =
+            binders
+            |> List.tryFind (fun b ->
+                match Map.tryFind b.Name wanted with
+                | None -> true
+                | Some v -> Universe.inputs world b.Type |> Array.exists (fun x -> datum world x = v) |> not)
+
+        match unknown with
+        | Some b ->
+            match Map.tryFind b.Name wanted with
+            | None -> Some(at t.Span $"the trace does not say what the argument {b.Name} of {input} is")
+            | Some v -> Some(at t.Span $"in this MODEL {input} is not called with {b.Name} = {show v}")
+        | None -> None
+    | _ -> None
+
+/// A statement that the step uses, and that cannot have reached the node.
+let private missingStatement
+    (world: World)
+    (state: State)
+    (node: Value)
+    (t: Transition)
+    (told: Trace.Step option)
+    : Reason option =
+    let used = told |> Option.map _.Used |> Option.defaultValue []
+
+    used
+    |> List.tryPick (missing world state node)
+    |> Option.map (fun why ->
+        let pattern =
+            t.When
+            |> List.tryFind (fun p ->
+                used
+                |> List.exists (fun u -> u.Record = p.Record && (missing world state node u).IsSome))
+
+        match pattern with
+        | Some p -> at p.Span $"WHEN {Show.pattern world.Program p} does not match: {why}"
+        | None -> at t.Span why)
+
 /// Explains for one machine.
 type Explainer(started: Started, machine: Step.Machine) =
     let world = started.World
@@ -218,7 +262,6 @@ type Explainer(started: Started, machine: Step.Machine) =
         let plan' = instance.Plan.Transitions[transition]
         let t = plan'.Transition
         let wanted = told |> Option.map bound |> Option.defaultValue Map.empty
-        let at span message = { Span = span; Message = message }
 
         let known = instance.Known |> Array.map (fun k -> state[k])
 
@@ -279,22 +322,7 @@ type Explainer(started: Started, machine: Step.Machine) =
             && trigger.Match ctx (fun () -> agrees trigger.Names wanted && ask trigger)
 
         let call () =
-            match t.On with
-            | Some(input, binders) when deliver ->
-                let unknown =
-                    binders
-                    |> List.tryFind (fun b ->
-                        match Map.tryFind b.Name wanted with
-                        | None -> true
-                        | Some v -> Universe.inputs world b.Type |> Array.exists (fun x -> datum world x = v) |> not)
-
-                match unknown with
-                | Some b ->
-                    match Map.tryFind b.Name wanted with
-                    | None -> Some(at t.Span $"the trace does not say what the argument {b.Name} of {input} is")
-                    | Some v -> Some(at t.Span $"in this MODEL {input} is not called with {b.Name} = {show v}")
-                | None -> None
-            | _ -> None
+            if deliver then wrongArgument world t wanted else None
 
         let unsaid () =
             let names =
@@ -311,20 +339,7 @@ type Explainer(started: Started, machine: Step.Machine) =
             | None, None -> None
 
         let statements () =
-            let used = told |> Option.map _.Used |> Option.defaultValue []
-
-            used
-            |> List.tryPick (missing world state node)
-            |> Option.map (fun why ->
-                let pattern =
-                    t.When
-                    |> List.tryFind (fun p ->
-                        used
-                        |> List.exists (fun u -> u.Record = p.Record && (missing world state node u).IsSome))
-
-                match pattern with
-                | Some p -> at p.Span $"WHEN {Show.pattern program p} does not match: {why}"
-                | None -> at t.Span why)
+            missingStatement world state node t told
 
         let pattern () =
             plan'.Steps

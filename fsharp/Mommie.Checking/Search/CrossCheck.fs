@@ -134,7 +134,9 @@ let private searchProperty (claim: Claim) (property: Property) (off: Set<Reducti
                         ByWalk = answer.ByWalk
                         Unmet = []
                         Spent = []
-                        Diagnostics = Option.toList answer.Violation |> List.map (Checker.complaint claim.Model)
+                        Diagnostics =
+                            Option.toList answer.Violation
+                            |> List.map (Reporting.Findings.complaint claim.Model)
                     }
         States = answer.States
         Depth = None

@@ -188,11 +188,12 @@ let private result (emitted: Emit.ModelEmission) (report: Report) verdict proper
         ByWalk = false
         Unmet = []
         Spent = []
+        LivenessStates = None
         Explosion = None
         CollisionProbability = min 1.0 (float report.Distinct * float report.Generated / 18446744073709551616.0)
         Diagnostics =
             Diagnostic.sort (
-                (violation |> Option.toList |> List.map (Checker.complaint plan.Model))
+                (violation |> Option.toList |> List.map (Reporting.Findings.complaint plan.Model))
                 @ diagnostics
             )
     }
@@ -544,6 +545,7 @@ let checkModel (options: TlcOptions) (tools: Tools) (emitted: Emit.ModelEmission
         ByWalk = false
         Unmet = []
         Spent = []
+        LivenessStates = None
         Explosion = None
         CollisionProbability = results |> List.sumBy _.CollisionProbability |> min 1.0
         Diagnostics = results |> List.collect _.Diagnostics |> Diagnostic.sort

@@ -239,6 +239,31 @@ let spokenOfAll: Spoken =
         OtherTypes = 0
     }
 
+/// What the ASSUMEs say of constants that are principals. Numbers are covered where they are counted.
+let private assumed (program: Mommie.Core.Model.Tree.Program) (spoken: Spoken) =
+    program.Assumptions
+    |> List.indexed
+    |> List.choose (fun (k, e) ->
+        let speaksOf = Constants.needs program e |> fst
+
+        let mayBeSaid =
+            program.Constants
+            |> List.forall (fun c ->
+                not (speaksOf.Contains c.Name)
+                || spoken.Uses(constantSymbol c.Name)
+                || c.Type = TInt)
+
+        match if mayBeSaid then Conditions.ofConstants program e else True with
+        | True
+        | False -> None
+        | f ->
+            Some(
+                { assumption ("assume." + string (k + 1)) ("ASSUME number " + string (k + 1) + " of the program") with
+                    Place = Some e.Span
+                },
+                f
+            ))
+
 /// What an obligation declares and assumes about principals. `stopping` adds who may stop. Named principals and constants that
 /// it does not speak of are left out: they are no different from others of their role. So are the names of record types, of
 /// which as many remain as the obligation can tell apart.
@@ -416,31 +441,6 @@ let basisFor (ctx: Context) (stopping: bool) (spoken: Spoken) =
             | Number _
             | Opaque -> None)
 
-    // What an ASSUME says of constants that are principals. Of numbers it speaks where they are counted.
-    let assumed =
-        program.Assumptions
-        |> List.indexed
-        |> List.choose (fun (k, e) ->
-            let speaksOf = Constants.needs program e |> fst
-
-            let mayBeSaid =
-                program.Constants
-                |> List.forall (fun c ->
-                    not (speaksOf.Contains c.Name)
-                    || spoken.Uses(constantSymbol c.Name)
-                    || c.Type = TInt)
-
-            match if mayBeSaid then Conditions.ofConstants program e else True with
-            | True
-            | False -> None
-            | f ->
-                Some(
-                    { assumption ("assume." + string (k + 1)) ("ASSUME number " + string (k + 1) + " of the program") with
-                        Place = Some e.Span
-                    },
-                    f
-                ))
-
     let facts =
         faults ctx corrupt (lyingRoles ctx) "lie"
         @ spared ctx corrupt [ FaultKind.Byzantine ] "lie"
@@ -450,7 +450,7 @@ let basisFor (ctx: Context) (stopping: bool) (spoken: Spoken) =
            else
                [])
         @ bindings
-        @ assumed
+        @ assumed program spoken
 
     functions,
     roles :: List.map fst facts,

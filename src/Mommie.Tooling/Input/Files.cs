@@ -34,9 +34,6 @@ internal sealed class Files(Stream standardInput)
     /// <summary>Reads a text that may be missing; null where it is.</summary>
     internal SourceText? TryRead(string path) => File.Exists(path) ? Read(path) : null;
 
-    /// <summary>The bytes of a file; null where it is missing.</summary>
-    internal byte[]? TryBytes(string path) => File.Exists(path) ? Bytes(path) : null;
-
     /// <summary>
     /// Writes a text as UTF-8, making its directory: the whole of it or nothing. Leaves a file alone that has the same bytes
     /// already.

@@ -142,9 +142,6 @@ type Liveness =
         Unheeded: string list
     }
 
-/// A bound that keeps the MODEL finite, with the line of a MODEL that widens it.
-type Limit = { Text: string; Widen: string }
-
 /// What is decided about one MODEL.
 type Plan =
     {
@@ -188,7 +185,7 @@ type Plan =
         /// what was restricted, as sentences for the summary; none is silent
         Bounds: string list
         /// those of the bounds that a line of the MODEL widens; what bounds sequences and records inside themselves is known later (`World.Limits`)
-        Limits: Limit list
+        Limits: Restrictions.Limit list
         /// triggers that cannot be matched in any order, and the like
         Problems: Diagnostic list
     }
@@ -256,51 +253,6 @@ let private opaqueTypes (program: Program) (t: Type) =
         | TBottom -> Set.empty
 
     go Set.empty t
-
-/// Whether values of a type have others inside, records opened, that satisfy the condition.
-let private holds (condition: Type -> bool) (program: Program) (t: Type) =
-    let rec go (seen: Set<string>) t =
-        condition t
-        || (match t with
-            | TRecord r
-            | TPart(r, _) ->
-                not (seen.Contains r)
-                && (program.Records
-                    |> List.tryFind (fun (d: Record) -> d.Name = r)
-                    |> Option.exists (fun d -> d.Fields |> List.exists (fun (f: Binder) -> go (seen.Add r) f.Type)))
-            | TSet t
-            | TSeq t
-            | TOption t -> go seen t
-            | TMap(k, v) -> go seen k || go seen v
-            | TTuple ts -> List.exists (go seen) ts
-            | _ -> false)
-
-    go Set.empty t
-
-let private hasInt = holds (fun t -> t = TInt)
-let private hasString = holds (fun t -> t = TString)
-
-/// The INT range as the summary prints it, where it is made of literals.
-let private showInts (e: Expr) =
-    let rec number (e: Expr) =
-        match e.Node with
-        | IntLiteral i -> Some i
-        | Unary(UnaryOp.Negate, a) -> number a |> Option.map (~-)
-        | _ -> None
-
-    match e.Node with
-    | Binary(BinaryOp.Range, a, b) ->
-        match number a, number b with
-        | Some a, Some b -> sprintf "%d .. %d" a b
-        | _ -> "of INT"
-    | SetLiteral es ->
-        let values = es |> List.choose number
-
-        if values.Length = es.Length then
-            "{ " + String.concat ", " (List.map string values) + " }"
-        else
-            "of INT"
-    | _ -> "of INT"
 
 let private nodePlan
     live
@@ -439,102 +391,6 @@ let private nodePlan
     looks |> List.map (fun l -> l.Pattern.Record) |> Set.ofList,
     problems
 
-/// How often something happens at most, for people.
-let private times (e: Expr) =
-    match e.Node with
-    | IntLiteral 0L -> "never called"
-    | IntLiteral 1L -> "called once"
-    | IntLiteral 2L -> "called twice at most"
-    | IntLiteral n -> $"called {n} times at most"
-    | _ -> "called as often as its AT MOST says"
-
-let private perRun (program: Program) (noun: string) (most: Expr option) (item: string) : Limit =
-    let count = most |> Option.fold (fun _ e -> Show.expr program e) "1"
-
-    {
-        Text = $"""a run has at most {count} {noun}{(if count = "1" then "" else "s")}"""
-        Widen = item
-    }
-
-let private limits (program: Program) (model: Model) byzantine looked (chosen: Extern list) : Limit list =
-    let lies =
-        if byzantine then
-            program.Records
-            |> List.filter (fun (r: Record) -> List.contains r.Name looked)
-            |> List.map (fun (r: Record) -> TRecord r.Name)
-        else
-            []
-
-    let reacting (n: Node) (p: Port) =
-        n.Transitions
-        |> List.exists (fun t -> t.On |> Option.exists (fun (input, _) -> input = p.Name))
-
-    let inputs =
-        program.Nodes |> List.collect (fun n -> n.Inputs |> List.filter (reacting n))
-
-    let handed = inputs |> List.collect _.Parameters |> List.map _.Type
-    let answers = chosen |> List.choose _.Result
-    let ints = showInts model.Ints
-
-    [
-        for who, types in [ "liars use", lies; "inputs use", handed; "EXTERNs return", answers ] do
-            if List.exists (hasInt program) types then
-                {
-                    Text = who + " integers " + ints
-                    Widen = "INT a .. b;"
-                }
-        if List.exists (hasString program) (lies @ handed @ answers) then
-            {
-                Text = "texts are those that the program names"
-                Widen = "ASSUME \"another\" != \"\";"
-            }
-        for input in inputs |> List.map _.Name |> List.distinct do
-            for _, _, most in model.Inputs |> List.filter (fun (_, i, _) -> i = input) |> List.truncate 1 do
-                let others =
-                    if model.InputsOf |> List.exists (fun (i, _, _) -> i = input) then
-                        " that no FOR names"
-                    else
-                        ""
-
-                {
-                    Text = $"{input} is {times most} at each node{others}"
-                    Widen = $"INPUT {input} AT MOST n;"
-                }
-        if not program.Restarts.IsEmpty then
-            perRun program "restart" model.MostRestarts "RESTARTS AT MOST n;"
-        if Restarts.allowsDuplicates model then
-            perRun program "duplicate" model.MostDuplicates "DUPLICATES AT MOST n;"
-    ]
-
-let private bounds (model: Model) byzantine adversarial junk =
-    [
-        if byzantine then
-            for o in junk do
-                yield "liars use 1 junk " + o + " beside those that EXTERNs returned"
-
-            for l in model.Lies do
-                yield "LIES restricts what liars say about " + l.Record
-        if model.ExternFree then
-            yield "EXTERN FREE: results of EXTERNs are only taken to be all different, never equal by chance"
-        else if adversarial then
-            yield "each EXTERN with an opaque result is checked free and with two values"
-        if model.Faulty.IsSome then
-            yield "FAULTY fixes who is faulty"
-    ]
-
-/// What *sinks* left out, as one sentence.
-let private describe (leftOut: Sinks.LeftOut) =
-    let each kind names =
-        names |> List.map (fun name -> kind + " " + name)
-
-    match
-        each "transition" (leftOut.Transitions |> List.map snd)
-        @ each "variable" (leftOut.Variables |> List.map snd)
-        @ each "published" leftOut.Records
-    with
-    | [] -> []
-    | names -> [ "nothing checked depends on " + String.concat ", " names + ": left out" ]
-
 let private liveness
     (program: Program)
     (retire: RetirePlan.RetirePlan)
@@ -609,6 +465,25 @@ let private strings (program: Program) : string list =
     |> List.distinct
     |> List.sort
 
+/// The functions that the program, the checked properties and the MODEL call.
+let private calledIn (isLive: bool) (program: Program) (model: Model) (properties: Property list) : Set<string> =
+    let patterns =
+        program.Nodes
+        |> List.collect Walk.nodeStatements
+        |> List.collect (patternExprs isLive)
+
+    Set.unionMany (
+        (program.Nodes |> List.map calls)
+        @ (program.Nodes |> List.collect Walk.nodeExprs |> List.map expressionCalls)
+        @ (patterns |> List.map expressionCalls)
+        @ [ RetireCheck.pureExterns program ]
+        @ (program.Functions |> List.map (fun f -> expressionCalls f.Body))
+        @ (properties |> List.map (fun p -> expressionCalls p.Formula))
+        @ (model.Bounds |> List.map (snd >> expressionCalls))
+        @ (model.GlobalBounds @ Walk.openingExprs model |> List.map expressionCalls)
+        @ (model.Lies |> List.collect _.Conditions |> List.map expressionCalls)
+    )
+
 /// The plan for the invariants (None) or for one temporal property.
 let private makeFor (live: Property option) (reductions: Set<Reduction>) (written: Program) (model: Model) : Plan =
     let program, model = IssuerSets.normalize written model
@@ -663,23 +538,7 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
         else
             program, Sinks.nothing
 
-    let patterns =
-        program.Nodes
-        |> List.collect Walk.nodeStatements
-        |> List.collect (patternExprs live.IsSome)
-
-    let called =
-        Set.unionMany (
-            (program.Nodes |> List.map calls)
-            @ (program.Nodes |> List.collect Walk.nodeExprs |> List.map expressionCalls)
-            @ (patterns |> List.map expressionCalls)
-            @ [ RetireCheck.pureExterns program ]
-            @ (program.Functions |> List.map (fun f -> expressionCalls f.Body))
-            @ (invariants @ Option.toList live |> List.map (fun p -> expressionCalls p.Formula))
-            @ (model.Bounds |> List.map (snd >> expressionCalls))
-            @ (model.GlobalBounds @ Walk.openingExprs model |> List.map expressionCalls)
-            @ (model.Lies |> List.collect _.Conditions |> List.map expressionCalls)
-        )
+    let called = calledIn live.IsSome program model (invariants @ Option.toList live)
 
     let answeredBy wanted =
         program.Externs
@@ -800,12 +659,12 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
         Invariants = invariants
         Temporal = temporal
         Bounds =
-            bounds model byzantine externs junk
+            Restrictions.bounds model byzantine externs junk
             @ Openings.describe model
             @ SkippedChecks.describe written
-            @ describe leftOut
+            @ Restrictions.leftOut leftOut
         Limits =
-            limits
+            Restrictions.limits
                 { program with
                     Restarts = written.Restarts
                 }

@@ -59,7 +59,7 @@ let private asked (m: Matching) (p: Pattern) : MExpr list =
           |> List.choose (fun (i, e) -> if m.LaterWhole.Contains i then None else Some e))
        |> List.filter (ofOwn >> not))
 
-let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p: Pattern) : Matched =
+let private readerOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p: Pattern) : RecordReader =
     let em = s.Emission
     let record = recordOf em.Program p.Record
     let fields = List.zip record.Fields p.Fields |> List.indexed
@@ -229,25 +229,43 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
             [ s.Self; issuer; slot; auditors |> Option.defaultValue (Set []); x ]
         )
 
-    let single (issuer: Expr) =
-        if recordFirst then
-            let take, x = takeRecord showAnything
-            take @ [ Guard(isIn x (show (Some issuer))) ] @ guards (byIssuer x issuer), x
+    {
+        Declaration = record
+        RecordFirst = recordFirst
+        IsMultivalent = multivalent
+        IsGiven = given.IsSome
+        Show = show
+        ShowAnything = showAnything
+        Tried = tried
+        Take = takeRecord
+        Equalities = equalities
+        ByIssuer = byIssuer
+        UsedOne = usedOne
+    }
+
+let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p: Pattern) : Matched =
+    let em = s.Emission
+    let reader = readerOf expr s m p
+    let guards = List.map Guard
+
+    let single (issuer: Expr) : Clause list * Expr =
+        if reader.RecordFirst || reader.IsGiven then
+            let take, x = reader.Take reader.ShowAnything
+
+            take
+            @ [ Guard(isIn x (reader.Show(Some issuer))) ]
+            @ guards (reader.ByIssuer x issuer),
+            x
         else
-            match given with
-            | Some _ ->
-                let take, x = takeRecord showAnything
-                take @ [ Guard(isIn x (show (Some issuer))) ] @ guards (byIssuer x issuer), x
-            | None ->
-                let take, x = takeRecord (fun () -> tried issuer)
-                take @ guards (byIssuer x issuer), x
+            let take, x = reader.Take(fun () -> reader.Tried issuer)
+            take @ guards (reader.ByIssuer x issuer), x
 
     let withUses issuer (clauses, x) =
         if m.Track then
             let stm = em.Names.Fresh "used"
 
             {
-                Clauses = clauses @ [ Bind(stm, usedOne issuer x) ]
+                Clauses = clauses @ [ Bind(stm, reader.UsedOne issuer x) ]
                 Record = x
                 Uses = [ Set [ Name stm ] ]
             }
@@ -262,7 +280,7 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
     | ThePrincipal e ->
         let i = expr s e
         withUses i (single i)
-    | OneOf(b, set) when not recordFirst ->
+    | OneOf(b, set) when not reader.RecordFirst ->
         let i = bindName s b
         let matched = withUses (Name i) (single (Name i))
 
@@ -277,13 +295,18 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
     | AllOf set ->
         // Only CITING says ALL; as a condition it would mean each of them.
         let i = em.Names.Fresh "by"
-        let take, x = takeRecord showAnything
+        let take, x = reader.Take reader.ShowAnything
 
         {
             Clauses =
                 take
                 @ [
-                    Guard(Forall([ bound i (expr s set) ], conj (isIn x (show (Some(Name i))) :: byIssuer x (Name i))))
+                    Guard(
+                        Forall(
+                            [ bound i (expr s set) ],
+                            conj (isIn x (reader.Show(Some(Name i))) :: reader.ByIssuer x (Name i))
+                        )
+                    )
                 ]
             Record = x
             Uses = []
@@ -292,18 +315,18 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
         let ofAnyone () =
             if Candidates.areBuilt em m p then
                 let i = em.Names.Fresh "by"
-                Prefix("UNION", Image(tried (Name i), [ bound i (principals em) ]))
+                Prefix("UNION", Image(reader.Tried(Name i), [ bound i (principals em) ]))
             else
-                showAnything ()
+                reader.ShowAnything()
 
-        let take, x = takeRecord ofAnyone
+        let take, x = reader.Take ofAnyone
 
         let checks =
-            (if given.IsSome || recordFirst then
-                 [ isIn x (show None) ]
+            (if reader.IsGiven || reader.RecordFirst then
+                 [ isIn x (reader.Show None) ]
              else
                  [])
-            @ byIssuer x (Name "nobody")
+            @ reader.ByIssuer x (Name "nobody")
 
         {
             Clauses = take @ guards checks
@@ -317,30 +340,8 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
         { matched with
             Clauses = Bind(i, principals em) :: matched.Clauses
         }
-    | AtLeast(binder, set, count) ->
-        quorum
-            expr
-            s
-            m
-            p
-            binder
-            set
-            count
-            false
-            (record, recordFirst, multivalent)
-            (show, takeRecord, equalities, byIssuer, usedOne)
-    | ExactlyMany(binder, set, count) ->
-        quorum
-            expr
-            s
-            m
-            p
-            (Some binder)
-            set
-            count
-            true
-            (record, recordFirst, multivalent)
-            (show, takeRecord, equalities, byIssuer, usedOne)
+    | AtLeast(binder, set, count) -> Quorum(expr, s, m, p, reader, binder, set, count, exact = false).Match()
+    | ExactlyMany(binder, set, count) -> Quorum(expr, s, m, p, reader, Some binder, set, count, exact = true).Match()
 
 /// A pattern: clauses that hold exactly when it matches and bind what it binds. `expr` translates the expressions in it. What it asks of no record in particular is
 /// evaluated even where there is none, as the program does.

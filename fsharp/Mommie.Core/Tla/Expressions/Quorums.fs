@@ -12,28 +12,48 @@ open Mommie.Core.Tla.Sources
 type private MExpr = Mommie.Core.Model.Tree.Expr
 type private MRecord = Mommie.Core.Model.Tree.Record
 
+/// How a pattern reads the record of one issuer.
+type RecordReader =
+    {
+        Declaration: MRecord
+        /// whether the slots read the record, which is then bound before they are checked
+        RecordFirst: bool
+        IsMultivalent: bool
+        /// whether the pattern fixes the whole record
+        IsGiven: bool
+        /// the records that an issuer, or anyone, shows
+        Show: Expr option -> Expr
+        ShowAnything: unit -> Expr
+        /// the candidate records of an issuer that matches alone
+        Tried: Expr -> Expr
+        /// binds the record: as the pattern gives it, or to one of the candidates
+        Take: (unit -> Expr) -> Clause list * Expr
+        /// the conditions on a record of any issuer
+        Equalities: Expr -> Expr list
+        /// the conditions on a record and its issuer
+        ByIssuer: Expr -> Expr -> Expr list
+        /// the statements that a match of an issuer and a record may use
+        UsedOne: Expr -> Expr -> Expr
+    }
+
 /// A pattern that several issuers match. `expr` translates the expressions in it.
-let quorum
-    (expr: Scope -> MExpr -> Expr)
-    (s: Scope)
-    (m: Matching)
-    (p: Pattern)
-    (binder: Binder option)
-    (set: MExpr)
-    (count: MExpr)
-    (exact: bool)
-    (record: MRecord, recordFirst: bool, multivalent: bool)
+[<Sealed>]
+type Quorum
     (
-        show: Expr option -> Expr,
-        takeRecord: (unit -> Expr) -> Clause list * Expr,
-        equalities: Expr -> Expr list,
-        byIssuer: Expr -> Expr -> Expr list,
-        usedOne: Expr -> Expr -> Expr
-    ) : Matched =
+        expr: Scope -> MExpr -> Expr,
+        s: Scope,
+        m: Matching,
+        p: Pattern,
+        reader: RecordReader,
+        binder: Binder option,
+        set: MExpr,
+        count: MExpr,
+        exact: bool
+    ) =
     let em = s.Emission
     let members = expr s set
     let size = expr s count
-    let fields = List.zip record.Fields p.Fields |> List.indexed
+    let fields = List.zip reader.Declaration.Fields p.Fields |> List.indexed
 
     let positive =
         match count.Node with
@@ -42,7 +62,10 @@ let quorum
 
     // A size that reads the record is tested once that is bound.
     let sized (take: Clause list) : Clause list =
-        if recordFirst then take @ positive else positive @ take
+        if reader.RecordFirst then
+            take @ positive
+        else
+            positive @ take
 
     let enough (q: Expr) =
         if exact then
@@ -71,11 +94,11 @@ let quorum
     let everyone =
         match m.Source with
         | Available when em.Plan.Byzantine ->
-            if recordFirst then
+            if reader.RecordFirst then
                 principals em
             else
                 Apply(em.Demand("decisive", "Decisive"), [ members; size ])
-        | _ -> if recordFirst then principals em else members
+        | _ -> if reader.RecordFirst then principals em else members
 
     let i = em.Names.Fresh "by"
 
@@ -87,14 +110,14 @@ let quorum
                 Exposed = Set.ofList exposed
             }
 
-        Candidates.candidates expr s m p request (Name i) (show (Some(Name i)))
+        Candidates.candidates expr s m p request (Name i) (reader.Show(Some(Name i)))
 
-    if not multivalent then
+    let ofUnivalent () : Matched =
         let take, x =
-            takeRecord (fun () -> Prefix("UNION", Image(tried [] (List.map fst fields), [ bound i everyone ])))
+            reader.Take(fun () -> Prefix("UNION", Image(tried [] (List.map fst fields), [ bound i everyone ])))
 
         let issuers =
-            Filter(bound i members, conj (isIn x (show (Some(Name i))) :: byIssuer x (Name i)))
+            Filter(bound i members, conj (isIn x (reader.Show(Some(Name i))) :: reader.ByIssuer x (Name i)))
 
         match binder, m.Track with
         | None, false ->
@@ -108,7 +131,7 @@ let quorum
 
             if track then
                 let used = em.Names.Fresh "used"
-                let each = Function([ bound i (Name q) ], usedOne (Name i) x)
+                let each = Function([ bound i (Name q) ], reader.UsedOne (Name i) x)
 
                 {
                     Clauses =
@@ -123,7 +146,8 @@ let quorum
                     Record = x
                     Uses = []
                 }
-    else
+
+    let ofMultivalent () : Matched =
         let recName = em.Names.Fresh "rec"
         let r = Name recName
 
@@ -150,7 +174,10 @@ let quorum
         let free = univalent |> List.filter (fun (index, (_, f)) -> isFree index f)
 
         let own () =
-            Filter(bound recName (tried [] (List.map fst univalent)), conj (equalities r @ byIssuer r (Name i)))
+            Filter(
+                bound recName (tried [] (List.map fst univalent)),
+                conj (reader.Equalities r @ reader.ByIssuer r (Name i))
+            )
             |> simplerFilter
 
         let take, part =
@@ -164,7 +191,7 @@ let quorum
 
                 let value =
                     if values.IsEmpty then
-                        emptyRecord record.Name
+                        emptyRecord reader.Declaration.Name
                     else
                         Record values
 
@@ -201,7 +228,7 @@ let quorum
             let exposed =
                 fields |> List.filter (fun (_, (_, f)) -> f.IsMultivalentBind) |> List.map fst
 
-            Filter(bound recName (tried agreed exposed), conj (equalities r @ same @ byIssuer r (Name i)))
+            Filter(bound recName (tried agreed exposed), conj (reader.Equalities r @ same @ reader.ByIssuer r (Name i)))
             |> simplerFilter
 
         let matches = Infix("#", agreeing, Set [])
@@ -240,7 +267,8 @@ let quorum
                 let used = em.Names.Fresh "used"
                 let stm = em.Names.Fresh "stm"
 
-                let each = Prefix("UNION", Image(usedOne (Name i) r, [ bound recName agreeing ]))
+                let each =
+                    Prefix("UNION", Image(reader.UsedOne (Name i) r, [ bound recName agreeing ]))
 
                 ignore stm
 
@@ -276,3 +304,9 @@ let quorum
                     Record = part
                     Uses = []
                 }
+
+    member _.Match() : Matched =
+        if reader.IsMultivalent then
+            ofMultivalent ()
+        else
+            ofUnivalent ()

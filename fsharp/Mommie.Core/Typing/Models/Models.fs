@@ -158,49 +158,7 @@ let private bindings (ctx: Context) (d: Declared) (items: S.ModelItem list) =
                 bound
         | _ -> bound)
 
-/// Types a MODEL but for its START. Also returns its own names.
-let model
-    (ctx: Context)
-    (d: Declared)
-    (name: S.Name)
-    (items: S.ModelItem list)
-    doc
-    (span: Span)
-    : M.Model * Map<string, Atom * Span> =
-    let bound' = bindings ctx d items
-    missing ctx name d bound'
-    let principals, carriers, names = ModelNames.atoms ctx d.Roles d.Opaque bound'
-
-    let scope what =
-        { constantScope what with
-            Atoms = names
-        }
-
-    let expectIn what t suffix e =
-        expectAs ctx (infer ctx) (scope what) t suffix e
-
-    let constants =
-        d.Constants
-        |> List.choose (fun c ->
-            Map.tryFind c.Name bound'
-            |> Option.map (fun (n, e) -> n, expectIn "the value of a CONST" c.Type $" for {c.Name}" e))
-        |> ordered ctx d.Functions
-
-    let integer n : M.Expr =
-        {
-            Node = M.IntLiteral n
-            Type = TInt
-            Span = span
-        }
-
-    let faulty =
-        items
-        |> List.choose (fun i ->
-            match i with
-            | S.Faulty(e, at) -> Some(expectIn "FAULTY" (TSet TPrincipal) " for FAULTY" e, at)
-            | _ -> None)
-        |> once ctx "FAULTY"
-
+let private checkFaulty (ctx: Context) (d: Declared) (names: Map<string, Atom * Span>) (faulty: M.Expr option) : unit =
     match faulty with
     | Some { Node = M.SetLiteral items } ->
         for e in items do
@@ -218,20 +176,13 @@ let model
             | _ -> ()
     | _ -> ()
 
-    let ints =
-        items
-        |> List.choose (fun i ->
-            match i with
-            | S.IntRange(e, at) -> Some(expectIn "INT" (TSet TInt) " for INT" e, at)
-            | _ -> None)
-        |> once ctx "INT"
-        |> Option.defaultValue
-            {
-                Node = M.Binary(S.BinaryOp.Range, integer 0L, integer 1L)
-                Type = TSet TInt
-                Span = span
-            }
-
+/// The INPUT items: the limit of each role's input, if it has one, and the limits that FOR gives to some principals.
+let private inputLimits
+    (ctx: Context)
+    (d: Declared)
+    (expectIn: string -> Type -> string -> S.Expr -> M.Expr)
+    (items: S.ModelItem list)
+    : (string * string * M.Expr option) list * (string * M.Expr * M.Expr) list =
     let allInputs =
         d.Nodes
         |> List.collect (fun n -> n.Inputs |> List.map (fun p -> n.Role, p.Name))
@@ -294,6 +245,69 @@ let model
     |> List.iteri (fun i ((input, p), at) ->
         if named |> List.take i |> List.exists (fun (other, _) -> other = (input, p)) then
             error ctx "MOM2611" at $"INPUT {input} stands twice for {p} in this MODEL" "Keep one of them.")
+
+    allInputs |> List.map (fun (role, i) -> role, i, Map.tryFind i limits), limitsOf
+
+/// Types a MODEL but for its START. Also returns its own names.
+let model
+    (ctx: Context)
+    (d: Declared)
+    (name: S.Name)
+    (items: S.ModelItem list)
+    doc
+    (span: Span)
+    : M.Model * Map<string, Atom * Span> =
+    let bound' = bindings ctx d items
+    missing ctx name d bound'
+    let principals, carriers, names = ModelNames.atoms ctx d.Roles d.Opaque bound'
+
+    let scope what =
+        { constantScope what with
+            Atoms = names
+        }
+
+    let expectIn what t suffix e =
+        expectAs ctx (infer ctx) (scope what) t suffix e
+
+    let constants =
+        d.Constants
+        |> List.choose (fun c ->
+            Map.tryFind c.Name bound'
+            |> Option.map (fun (n, e) -> n, expectIn "the value of a CONST" c.Type $" for {c.Name}" e))
+        |> ordered ctx d.Functions
+
+    let integer n : M.Expr =
+        {
+            Node = M.IntLiteral n
+            Type = TInt
+            Span = span
+        }
+
+    let faulty =
+        items
+        |> List.choose (fun i ->
+            match i with
+            | S.Faulty(e, at) -> Some(expectIn "FAULTY" (TSet TPrincipal) " for FAULTY" e, at)
+            | _ -> None)
+        |> once ctx "FAULTY"
+
+    checkFaulty ctx d names faulty
+
+    let ints =
+        items
+        |> List.choose (fun i ->
+            match i with
+            | S.IntRange(e, at) -> Some(expectIn "INT" (TSet TInt) " for INT" e, at)
+            | _ -> None)
+        |> once ctx "INT"
+        |> Option.defaultValue
+            {
+                Node = M.Binary(S.BinaryOp.Range, integer 0L, integer 1L)
+                Type = TSet TInt
+                Span = span
+            }
+
+    let limits, limitsOf = inputLimits ctx d expectIn items
 
     let number what choose =
         items
@@ -377,8 +391,8 @@ let model
         Faulty = faulty
         Ints = ints
         Inputs =
-            allInputs
-            |> List.map (fun (role, i) -> role, i, Map.tryFind i limits |> Option.defaultValue (integer 1L))
+            limits
+            |> List.map (fun (role, i, limit) -> role, i, defaultArg limit (integer 1L))
         InputsOf = limitsOf
         Longest =
             number "SEQ" (fun i ->

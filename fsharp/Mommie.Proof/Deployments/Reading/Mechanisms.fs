@@ -120,6 +120,26 @@ type Catalogue = Map<string, Known>
 let private quoted (names: string seq) =
     names |> Seq.map (fun n -> "`" + n + "`") |> String.concat ", "
 
+let private covered (problem: Span -> string -> string -> unit) (names: Name list option) =
+    match names with
+    | None -> allCovers |> List.map snd |> Set.ofList
+    | Some names ->
+        names
+        |> List.collect (fun n ->
+            if n.Text = "ALL" then
+                List.map snd allCovers
+            else
+                match List.tryFind (fun (text, _) -> text = n.Text) allCovers with
+                | Some(_, c) -> [ c ]
+                | None ->
+                    problem
+                        n.Span
+                        ("`" + n.Text + "` is no part of what a token can cover")
+                        ("Write `ALL`, or some of " + quoted (List.map fst allCovers) + ".")
+
+                    [])
+        |> Set.ofList
+
 let private describe (name: Name) (parameters: Name list) (items: MechanismItem list) (span: Span) =
     let problems = ResizeArray<Diagnostic>()
 
@@ -179,26 +199,7 @@ let private describe (name: Name) (parameters: Name list) (items: MechanismItem 
 
             None
 
-    let covers (names: Name list option) =
-        match names with
-        | None -> allCovers |> List.map snd |> Set.ofList
-        | Some names ->
-            names
-            |> List.collect (fun n ->
-                if n.Text = "ALL" then
-                    List.map snd allCovers
-                else
-                    match List.tryFind (fun (text, _) -> text = n.Text) allCovers with
-                    | Some(_, c) -> [ c ]
-                    | None ->
-                        problem
-                            n.Span
-                            ("`" + n.Text + "` is no part of what a token can cover")
-                            ("Write `ALL`, or some of " + quoted (List.map fst allCovers) + ".")
-
-                        [])
-            |> Set.ofList
-
+    let covers = covered problem
     let parameterNames = parameters |> List.map _.Text
 
     let parameter (n: Name) =

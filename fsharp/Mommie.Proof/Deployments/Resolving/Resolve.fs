@@ -176,19 +176,12 @@ let private mentioned
 /// The lines of one section that may differ in what they match.
 let mostLines = 4000
 
-/// The deployment resolved against its program. With an error among the diagnostics there is no deployment.
-let resolve
+let private checkOutline
+    (scope: Scope)
+    (problems: List<Diagnostic>)
     (program: Mommie.Core.Model.Tree.Program)
-    (file: string)
     (tree: DeploymentTree.Deployment)
-    (builtIn: DeploymentTree.Mechanism list)
-    =
-    let problems = List<Diagnostic>()
-    let scope = Scope(program, problems)
-
-    let entriesOf kind =
-        tree.Sections |> List.filter (fun s -> s.Kind = kind) |> List.collect _.Entries
-
+    : unit =
     match tree.Header with
     | Some(_, p) when p.Text <> program.Name ->
         scope.Error(
@@ -214,27 +207,96 @@ let resolve
                 )
         | [] -> ()
 
+let private declarePrincipal (scope: Scope) (program: Mommie.Core.Model.Tree.Program) (e: Entry) : unit =
+    match e with
+    | Entry.Principal(name, role, _, _) ->
+        match role with
+        | None -> scope.Declare(name, None, true)
+        | Some r ->
+            match program.Roles |> List.tryFind (fun x -> x.Name = r.Text) with
+            | Some x -> scope.Declare(name, Some x.Name, true)
+            | None ->
+                scope.Error(
+                    "MOM3008",
+                    r.Span,
+                    "the program has no role `" + r.Text + "`",
+                    "Name one of " + quoted (program.Roles |> List.map _.Name) + ", or TRUSTED."
+                )
+    | _ -> ()
+
+let private digestOf (scope: Scope) (program: Mommie.Core.Model.Tree.Program) (e: Entry) =
+    match e with
+    | Reference(record, field, kind, span) ->
+        let known =
+            scope.Record record
+            |> Option.bind (fun r -> program.Records |> List.tryFind (fun x -> x.Name = r))
+
+        match
+            known
+            |> Option.map (fun r -> r.Fields |> List.tryFind (fun f -> f.Name = field.Text))
+        with
+        | Some None ->
+            scope.Error(
+                "MOM3017",
+                field.Span,
+                "the record `" + record.Text + "` has no field `" + field.Text + "`",
+                (match known |> Option.map _.Fields with
+                 | Some(_ :: _ as fields) -> "It has " + quoted (fields |> List.map _.Name) + "."
+                 | Some []
+                 | None -> "It has no fields: remove the line.")
+            )
+
+            None
+        | Some(Some {
+                        Type = TBool | TInt | TEnum _ | TRole _ | TPrincipal
+                    }) ->
+            scope.Error(
+                "MOM3017",
+                field.Span,
+                "`"
+                + record.Text
+                + "."
+                + field.Text
+                + "` holds no record: it is never sent as a digest",
+                "Remove the line."
+            )
+
+            None
+        | Some(Some _) ->
+            match kind with
+            | ReferenceKind.Nested -> None
+            | ReferenceKind.Digest h when Chunking.isHash scope h ->
+                Some
+                    {
+                        Record = record.Text
+                        Field = field.Text
+                        Form = "Digest"
+                        Hash = h.Text
+                        Span = span
+                    }
+            | ReferenceKind.Digest _ -> None
+        | None -> None
+    | _ -> None
+
+/// The deployment resolved against its program. With an error among the diagnostics there is no deployment.
+let resolve
+    (program: Mommie.Core.Model.Tree.Program)
+    (file: string)
+    (tree: DeploymentTree.Deployment)
+    (builtIn: DeploymentTree.Mechanism list)
+    =
+    let problems = List<Diagnostic>()
+    let scope = Scope(program, problems)
+
+    let entriesOf kind =
+        tree.Sections |> List.filter (fun s -> s.Kind = kind) |> List.collect _.Entries
+
+    checkOutline scope problems program tree
     let catalogue, catalogueProblems = extend Map.empty builtIn
     let catalogue, ownProblems = extend catalogue tree.Mechanisms
     problems.AddRange(catalogueProblems @ ownProblems)
 
-    for e in entriesOf SectionKind.Principals do
-        match e with
-        | Entry.Principal(name, role, _, _) ->
-            match role with
-            | None -> scope.Declare(name, None, true)
-            | Some r ->
-                match program.Roles |> List.tryFind (fun x -> x.Name = r.Text) with
-                | Some x -> scope.Declare(name, Some x.Name, true)
-                | None ->
-                    scope.Error(
-                        "MOM3008",
-                        r.Span,
-                        "the program has no role `" + r.Text + "`",
-                        "Name one of " + quoted (program.Roles |> List.map _.Name) + ", or TRUSTED."
-                    )
-        | _ -> ()
-
+    List.iter (declarePrincipal scope program) (entriesOf SectionKind.Principals)
     let bound = Constants.constants scope program (entriesOf SectionKind.Constants)
     let bindings = bound.Bindings
 
@@ -324,60 +386,7 @@ let resolve
         |> List.choose id
 
     let digests =
-        entriesOf SectionKind.References
-        |> List.choose (fun e ->
-            match e with
-            | Reference(record, field, kind, span) ->
-                let known =
-                    scope.Record record
-                    |> Option.bind (fun r -> program.Records |> List.tryFind (fun x -> x.Name = r))
-
-                match
-                    known
-                    |> Option.map (fun r -> r.Fields |> List.tryFind (fun f -> f.Name = field.Text))
-                with
-                | Some None ->
-                    scope.Error(
-                        "MOM3017",
-                        field.Span,
-                        "the record `" + record.Text + "` has no field `" + field.Text + "`",
-                        (match known |> Option.map _.Fields with
-                         | Some(_ :: _ as fields) -> "It has " + quoted (fields |> List.map _.Name) + "."
-                         | Some []
-                         | None -> "It has no fields: remove the line.")
-                    )
-
-                    None
-                | Some(Some {
-                                Type = TBool | TInt | TEnum _ | TRole _ | TPrincipal
-                            }) ->
-                    scope.Error(
-                        "MOM3017",
-                        field.Span,
-                        "`"
-                        + record.Text
-                        + "."
-                        + field.Text
-                        + "` holds no record: it is never sent as a digest",
-                        "Remove the line."
-                    )
-
-                    None
-                | Some(Some _) ->
-                    match kind with
-                    | ReferenceKind.Nested -> None
-                    | ReferenceKind.Digest h when Chunking.isHash scope h ->
-                        Some
-                            {
-                                Record = record.Text
-                                Field = field.Text
-                                Form = "Digest"
-                                Hash = h.Text
-                                Span = span
-                            }
-                    | ReferenceKind.Digest _ -> None
-                | None -> None
-            | _ -> None)
+        entriesOf SectionKind.References |> List.choose (digestOf scope program)
 
     let chunkedTypes =
         entriesOf SectionKind.References

@@ -56,7 +56,7 @@ internal static class GateCommand
                             progress,
                             session.Terminal.Interrupted
                         );
-                        report = parse.GetValue(update) ? gate.Update() : gate.Check();
+                        report = parse.GetValue(update) ? new GateUpdate(gate).Update() : new GateCheck(gate).Check();
                     }
 
                     renderer.Gate(report);

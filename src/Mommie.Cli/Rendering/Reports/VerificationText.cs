@@ -133,18 +133,12 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
                 ModelVerdict.Violated => ($"{m.Violated?.Property} is violated", style.Bad),
                 _ => ("undecided", (Func<string, string>)style.Doubtful),
             };
-            table.Add(
-                [
-                    m.Name,
-                    word,
-                    Words.Number(m.DistinctStates),
-                    Words.Number(m.GeneratedStates),
-                    Words.Number(m.Depth),
-                    Words.Seconds(m.Seconds),
-                ],
-                1,
-                colour
-            );
+            // A liveness search counts only distinct states.
+            string[] counts =
+                m.LivenessStates > 0
+                    ? [Words.Number(m.LivenessStates), "-", "-"]
+                    : [Words.Number(m.DistinctStates), Words.Number(m.GeneratedStates), Words.Number(m.Depth)];
+            table.Add([m.Name, word, .. counts, Words.Seconds(m.Seconds)], 1, colour);
         }
 
         table.Write(output, style);

@@ -211,17 +211,10 @@ let compile
 /// A field that is not there yet: never compared, never shown.
 let private hole = atom -3L "?"
 
-/// Calls `next` with each record of the type that `issuer` (a liar) can make up, has the fields fixed and satisfies the conditions; of
-/// fields outside `shown` that no condition decided, with one value. `next` says whether to stop, and so does the result.
-let search
-    (ctx: Context)
-    (name: string)
-    (conditions: Conditions)
-    (issuer: Value)
-    (fixedFields: struct (int * Value) seq)
-    (shown: int64)
-    (next: Value -> bool)
-    : bool =
+/// One backtracking search over the fields of a record.
+[<Sealed>]
+type private Search
+    (ctx: Context, name: string, conditions: Conditions, issuer: Value, shown: int64, next: Value -> bool) =
     let liar = ctx.Liar
     let state = ctx.State
     let fields = ctx.World.Records[name].Fields.Length
@@ -241,7 +234,7 @@ let search
     let own = ctx.Frame
     let outerIssuer = ctx.Issuer
     let frames: Value[][] = Array.zeroCreate conditions.Homes.Length
-    frames[0] <- own
+    do frames[0] <- own
 
     let admitsAlone i v =
         match restriction with
@@ -473,17 +466,31 @@ let search
                 | Some m -> trySets m (fun () -> go k)
                 | None -> tryEach need (liar.Field(state, name, need)) (fun () -> go k)
 
-    let mutable possible = true
+    member _.Run(fixedFields: struct (int * Value) seq) : bool =
+        let mutable possible = true
 
-    for struct (i, v) in fixedFields do
-        if (there >>> i) &&& 1L = 1L then
-            possible <- possible && Value.Same(items[i], v)
-        elif possible then
-            possible <- admitsAlone i v && liar.IsField(state, name, i, v)
-            set i v
+        for struct (i, v) in fixedFields do
+            if (there >>> i) &&& 1L = 1L then
+                possible <- possible && Value.Same(items[i], v)
+            elif possible then
+                possible <- admitsAlone i v && liar.IsField(state, name, i, v)
+                set i v
 
-    try
-        possible && go 0
-    finally
-        ctx.Frame <- own
-        ctx.Issuer <- outerIssuer
+        try
+            possible && go 0
+        finally
+            ctx.Frame <- own
+            ctx.Issuer <- outerIssuer
+
+/// Calls `next` with each record of the type that `issuer` (a liar) can make up, has the fields fixed and satisfies the conditions; of
+/// fields outside `shown` that no condition decided, with one value. `next` says whether to stop, and so does the result.
+let search
+    (ctx: Context)
+    (name: string)
+    (conditions: Conditions)
+    (issuer: Value)
+    (fixedFields: struct (int * Value) seq)
+    (shown: int64)
+    (next: Value -> bool)
+    : bool =
+    Search(ctx, name, conditions, issuer, shown, next).Run fixedFields

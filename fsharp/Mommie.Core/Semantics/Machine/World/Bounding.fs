@@ -5,6 +5,7 @@ module Mommie.Core.Semantics.Bounding
 
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics.Restrictions
 open Mommie.Core.Semantics.Plan
 open Mommie.Core.Semantics.World
 

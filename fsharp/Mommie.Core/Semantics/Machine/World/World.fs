@@ -139,7 +139,7 @@ type World =
         mutable MostRestarts: int64
         mutable MostDuplicates: int64
         /// the bounds on sequences and on records inside themselves that are in force
-        mutable Limits: Limit list
+        mutable Limits: Restrictions.Limit list
         /// ends what is being listed, by `Interrupted`
         mutable Interrupt: System.Threading.CancellationToken
         /// how many more lies and matches may be tried before the same happens

@@ -154,8 +154,8 @@ let private unknown (text: string) i length span : Diagnostic =
 /// How many unknown characters are told of; a report keeps fewer.
 let private mostErrors = 1000
 
-/// Tokens and comments of `text`; `report` gets the lexical errors. Takes time linear in the length of the text.
-let scan (language: Language) (file: string) (text: string) (report: Diagnostic -> unit) : Token[] * Comment[] =
+[<Sealed>]
+type private Scanner(language: Language, file: string, text: string, report: Diagnostic -> unit) =
     let tokens = ResizeArray<Token>()
     let comments = ResizeArray<Comment>()
     let mutable i = 0
@@ -278,7 +278,105 @@ let scan (language: Language) (file: string) (text: string) (report: Diagnostic 
         lastLine <- line
         i <- last
 
-    while i < text.Length do
+    let scanString () : unit =
+        let mutable j = i + 1
+
+        while j < text.Length && text[j] <> '"' && text[j] <> '\n' && text[j] <> '\r' do
+            j <- j + 1
+
+        if j < text.Length && text[j] = '"' then
+            add Text (j + 1)
+        else
+            // A word processor has put its own quote at the end.
+            let curly = text.AsSpan(i, j - i).IndexOfAny('\u201C', '\u201D')
+
+            if curly > 0 then
+                let at = i + curly
+
+                Habits.told (text.Substring(at, 1)) "\"" "Write `\"` around a string." (Some "\"") (span at (at + 1))
+                |> report
+
+                add Text (at + 1)
+            else
+                Diagnostic.error "MOM1002" (span i j) "this string has no end: expected `\"` before the end of the line"
+                |> Diagnostic.withMend "Write `\"` where the string ends."
+                |> report
+
+                add Text j
+
+    let scanSymbol (c: char) : unit =
+        let struct (kind, length) = longMark language text i
+
+        if foreignComment () then
+            let length = if c = '#' then 1 else 2
+
+            Diagnostic.error
+                "MOM1036"
+                (span i (i + length))
+                $"comments begin with `//`, not with `{text.Substring(i, length)}`"
+            |> Diagnostic.withMend "Write `//`."
+            |> Diagnostic.withFix "write //" (span i (i + length)) "//"
+            |> report
+
+            addComment (endOfLine i)
+        else
+            // `x <--1` gives x the value -1, and looks like an arrow.
+            if kind = Assign && i + 2 < text.Length && text[i + 2] = '-' then
+                Diagnostic.warning "MOM1006" (span i (i + 3)) "`<--` is read as `<-` and `-`"
+                |> Diagnostic.withMend "Write a blank between the two."
+                |> Diagnostic.withFix "write <- -" (span i (i + 3)) "<- -"
+                |> report
+
+            match Habits.signAt (language = Language.Program) text i tokens with
+            | Some found -> addSign found
+            | None ->
+                if length > 0 then
+                    add kind (i + length)
+                elif c = '[' && language = Language.Deployment then
+                    let last = headerEnd text i
+
+                    if last > 0 && Array.contains (text.Substring(i + 1, last - i - 2)) headers then
+                        add Header last
+                    elif last > 0 && lastTokenLine < line then
+                        add BadHeader last
+                    else
+                        add '[' (i + 1)
+                elif c = '@' && language = Language.Deployment then
+                    let mutable j = i + 1
+
+                    while j < text.Length && (text[j] = ' ' || text[j] = '\t') do
+                        j <- j + 1
+
+                    while j < text.Length && not (isBlank text[j]) && text[j] <> ';' do
+                        j <- j + 1
+
+                    add Address j
+                elif isMark language c then
+                    add c (i + 1)
+                else
+                    // A run of characters that mean nothing is one error, however long.
+                    let mutable j = i + 1
+
+                    while j < text.Length
+                          && not (
+                              isBlank text[j]
+                              || isIdentifier text[j]
+                              || isMark language text[j]
+                              || text[j] = '"'
+                              || text[j] = '@'
+                              || text[j] = '&'
+                          ) do
+                        j <- j + 1
+
+                    errors <- errors + 1
+
+                    // A file of another kind has millions of them.
+                    if errors <= mostErrors then
+                        report (unknown text i (j - i) (span i j))
+
+                    add Bad j
+
+    let scanNext () : unit =
         let c = text[i]
 
         if endsLine text i then
@@ -327,108 +425,16 @@ let scan (language: Language) (file: string) (text: string) (report: Diagnostic 
 
             add Integer j
         elif c = '"' then
-            let mutable j = i + 1
-
-            while j < text.Length && text[j] <> '"' && text[j] <> '\n' && text[j] <> '\r' do
-                j <- j + 1
-
-            if j < text.Length && text[j] = '"' then
-                add Text (j + 1)
-            else
-                // A word processor has put its own quote at the end.
-                let curly = text.AsSpan(i, j - i).IndexOfAny('\u201C', '\u201D')
-
-                if curly > 0 then
-                    let at = i + curly
-
-                    Habits.told
-                        (text.Substring(at, 1))
-                        "\""
-                        "Write `\"` around a string."
-                        (Some "\"")
-                        (span at (at + 1))
-                    |> report
-
-                    add Text (at + 1)
-                else
-                    Diagnostic.error
-                        "MOM1002"
-                        (span i j)
-                        "this string has no end: expected `\"` before the end of the line"
-                    |> Diagnostic.withMend "Write `\"` where the string ends."
-                    |> report
-
-                    add Text j
+            scanString ()
         else
-            let struct (kind, length) = longMark language text i
+            scanSymbol c
 
-            if foreignComment () then
-                let length = if c = '#' then 1 else 2
+    member _.Scan() : Token[] * Comment[] =
+        while i < text.Length do
+            scanNext ()
 
-                Diagnostic.error
-                    "MOM1036"
-                    (span i (i + length))
-                    $"comments begin with `//`, not with `{text.Substring(i, length)}`"
-                |> Diagnostic.withMend "Write `//`."
-                |> Diagnostic.withFix "write //" (span i (i + length)) "//"
-                |> report
+        tokens.ToArray(), comments.ToArray()
 
-                addComment (endOfLine i)
-            else
-                // `x <--1` gives x the value -1, and looks like an arrow.
-                if kind = Assign && i + 2 < text.Length && text[i + 2] = '-' then
-                    Diagnostic.warning "MOM1006" (span i (i + 3)) "`<--` is read as `<-` and `-`"
-                    |> Diagnostic.withMend "Write a blank between the two."
-                    |> Diagnostic.withFix "write <- -" (span i (i + 3)) "<- -"
-                    |> report
-
-                match Habits.signAt (language = Language.Program) text i tokens with
-                | Some found -> addSign found
-                | None ->
-                    if length > 0 then
-                        add kind (i + length)
-                    elif c = '[' && language = Language.Deployment then
-                        let last = headerEnd text i
-
-                        if last > 0 && Array.contains (text.Substring(i + 1, last - i - 2)) headers then
-                            add Header last
-                        elif last > 0 && lastTokenLine < line then
-                            add BadHeader last
-                        else
-                            add '[' (i + 1)
-                    elif c = '@' && language = Language.Deployment then
-                        let mutable j = i + 1
-
-                        while j < text.Length && (text[j] = ' ' || text[j] = '\t') do
-                            j <- j + 1
-
-                        while j < text.Length && not (isBlank text[j]) && text[j] <> ';' do
-                            j <- j + 1
-
-                        add Address j
-                    elif isMark language c then
-                        add c (i + 1)
-                    else
-                        // A run of characters that mean nothing is one error, however long.
-                        let mutable j = i + 1
-
-                        while j < text.Length
-                              && not (
-                                  isBlank text[j]
-                                  || isIdentifier text[j]
-                                  || isMark language text[j]
-                                  || text[j] = '"'
-                                  || text[j] = '@'
-                                  || text[j] = '&'
-                              ) do
-                            j <- j + 1
-
-                        errors <- errors + 1
-
-                        // A file of another kind has millions of them.
-                        if errors <= mostErrors then
-                            report (unknown text i (j - i) (span i j))
-
-                        add Bad j
-
-    tokens.ToArray(), comments.ToArray()
+/// Tokens and comments of `text`; `report` gets the lexical errors. Takes time linear in the length of the text.
+let scan (language: Language) (file: string) (text: string) (report: Diagnostic -> unit) : Token[] * Comment[] =
+    Scanner(language, file, text, report).Scan()

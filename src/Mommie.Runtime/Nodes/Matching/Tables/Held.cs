@@ -71,9 +71,6 @@ public sealed class Held<TRecord> : MatchElement, IHeldStatement
     /// <summary>The <see cref="WireStatement.RecordHash"/> of the statement.</summary>
     internal int Hash { get; private set; }
 
-    /// <summary>Null after <see cref="DropRecord"/>, until the record is read again.</summary>
-    internal TRecord? DecodedRecord => record;
-
     internal override bool IsGoneForGood => IsGone && !((StatementTable<TRecord>)Envelope.Table).KeepsRetired;
 
     internal bool MayContainRoot => pinning is not null;

@@ -62,6 +62,138 @@ let private isUnreduced (request: Request) : bool =
         && isReadPositively request.Scope.Node.Value.Node
     | Source.Published -> false
 
+/// The frame slots that a match binds; -1 for those that it does not.
+type private Slots =
+    {
+        Binder: int
+        Issuers: int
+        Hidden: int
+        /// the fields of which the match binds a map from issuers to values, and the slots of the maps
+        Maps: struct (int * int)[]
+    }
+
+let private slotsOf (request: Request) : Slots =
+    let p = request.Pattern
+
+    {
+        Binder = request.SlotOf p.Binder
+        Issuers =
+            match p.Issuer with
+            | AtLeast(Some b, _, _)
+            | ExactlyMany(b, _, _) -> request.Scope.Slot b.Name
+            | _ -> -1
+        Hidden =
+            if request.Index >= 0 then
+                request.Scope.Slot(hidden request.Index)
+            else
+                -1
+        Maps =
+            Array.ofList p.Fields
+            |> Array.indexed
+            |> Array.choose (fun (i, f) ->
+                match f with
+                | MultivalentBind b -> Some(struct (i, request.Scope.Slot b.Name))
+                | _ -> None)
+    }
+
+/// Goes on with the match, the statements noted as used.
+let private goOn (request: Request) (ctx: Context) (used: Candidate seq) (next: unit -> bool) : bool =
+    let before = ctx.Used.Count
+
+    if isNoted request ctx then
+        for c in used do
+            note request.Pattern.Record ctx c
+
+    let stop = next ()
+    ctx.Used.RemoveRange(before, ctx.Used.Count - before)
+    stop
+
+let private isLost (request: Request) (ctx: Context) (c: Candidate) : bool =
+    ctx.World.Retires.Contains request.Pattern.Record
+    && not (isAbsent ctx.Me)
+    && ctx.HasLost(usedAs request.Pattern.Record c)
+
+/// As many as are needed. Where others suffice, nobody is held to have used a retired statement.
+let private sufficient (request: Request) (ctx: Context) (members: Candidate[]) (needed: int) : Candidate seq =
+    members
+    |> Seq.sortBy _.Issuer
+    |> Seq.sortBy (isLost request ctx)
+    |> Seq.distinctBy _.Issuer
+    |> Seq.truncate needed
+
+/// Every choice of issuers, and of one candidate for each.
+let private choose
+    (request: Request)
+    (slots: Slots)
+    (isExact: bool)
+    (ctx: Context)
+    (key: Value)
+    (members: Candidate[])
+    (distinct: Value[])
+    (needed: int)
+    (next: unit -> bool)
+    : bool =
+    // The candidates of each issuer that differ in what the match binds or keeps.
+    let options =
+        distinct
+        |> Array.map (fun i ->
+            members
+            |> Array.filter (fun c -> Value.Same(c.Issuer, i))
+            |> Array.distinctBy (fun c ->
+                if request.Use = Use.Keep then
+                    Pool.held c.Issuer c.Mine c.Auditors c.Value
+                else
+                    tuple (slots.Maps |> Array.map (fun (struct (f, _)) -> c.Value.Items[f]))))
+
+    let most =
+        if isExact || (slots.Issuers < 0 && slots.Maps.Length = 0) then
+            needed
+        else
+            distinct.Length
+
+    let chosen = List<int>()
+
+    let each () =
+        if slots.Issuers >= 0 then
+            ctx.Frame[slots.Issuers] <- sortedSet (chosen |> Seq.map (fun i -> distinct[i]) |> Array.ofSeq)
+
+        let picked: Candidate[] = Array.zeroCreate chosen.Count
+
+        let rec pick k =
+            if k = chosen.Count then
+                for struct (f, slot) in slots.Maps do
+                    ctx.Frame[slot] <- map (picked |> Seq.map (fun c -> c.Issuer, c.Value.Items[f]))
+
+                let stop = goOn request ctx picked next
+
+                if slots.Binder >= 0 then
+                    ctx.Frame[slots.Binder] <- key
+
+                stop
+            else
+                options[chosen[k]]
+                |> Array.exists (fun c ->
+                    picked[k] <- c
+                    pick (k + 1))
+
+        pick 0
+
+    let rec subsets start =
+        (chosen.Count >= needed && each ())
+        || (chosen.Count < most
+            && (let mutable stop = false
+                let mutable i = start
+
+                while not stop && i < distinct.Length do
+                    chosen.Add i
+                    stop <- subsets (i + 1)
+                    chosen.RemoveAt(chosen.Count - 1)
+                    i <- i + 1
+
+                stop))
+
+    subsets 0
+
 /// Compiles it. `isExact`: the set that is bound has exactly as many members as asked for.
 let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : Matcher =
     let p = request.Pattern
@@ -77,20 +209,7 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         || conditions.DependsOnCandidate count
         || auditorsPerCandidate
 
-    let binderSlot = request.SlotOf p.Binder
-
-    let issuerSlot =
-        match p.Issuer with
-        | AtLeast(Some b, _, _)
-        | ExactlyMany(b, _, _) -> request.Scope.Slot b.Name
-        | _ -> -1
-
-    let hiddenSlot =
-        if request.Index >= 0 then
-            request.Scope.Slot(hidden request.Index)
-        else
-            -1
-
+    let slots = slotsOf request
     let isAgreed = fields |> Array.map (isMultivalent >> not)
     let agreesOnAll = Array.forall id isAgreed
 
@@ -98,15 +217,6 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         isAgreed
         |> Array.indexed
         |> Array.fold (fun m (i, agreed) -> if agreed then m ||| (1L <<< i) else m) 0L
-
-    /// The fields of which the match binds a map from issuers to values, and the slots of the maps.
-    let maps =
-        fields
-        |> Array.indexed
-        |> Array.choose (fun (i, f) ->
-            match f with
-            | MultivalentBind b -> Some(struct (i, request.Scope.Slot b.Name))
-            | _ -> None)
 
     let issuers = request.Compiler.Expr request.Scope issuers
     let countSpan = count.Span
@@ -193,14 +303,15 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
     /// Those of a group that the slots ask for, where that depends on what the group agrees on.
     let wantedOf (ctx: Context) (asked: Asked) (members: List<Candidate>) =
         if slotsPerCandidate then
-            let slots () =
+            let evaluate () =
                 struct (issuers ctx,
                         (if auditorsPerCandidate then
                              conditions.Auditors ctx
                          else
                              asked.Auditors))
 
-            let struct (from, auditors) = valueOr (struct (emptySet, asked.Auditors)) ctx slots
+            let struct (from, auditors) =
+                valueOr (struct (emptySet, asked.Auditors)) ctx evaluate
 
             members
             |> Seq.filter (fun c -> contains from c.Issuer && (lies.IsBuilt c || Pool.covers c.Auditors auditors))
@@ -208,31 +319,6 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
             |> Array.ofSeq
         else
             members.ToArray()
-
-    /// Goes on with the match, the statements noted as used.
-    let goOn (ctx: Context) (used: Candidate seq) (next: unit -> bool) =
-        let before = ctx.Used.Count
-
-        if isNoted request ctx then
-            for c in used do
-                note p.Record ctx c
-
-        let stop = next ()
-        ctx.Used.RemoveRange(before, ctx.Used.Count - before)
-        stop
-
-    let isLost (ctx: Context) (c: Candidate) : bool =
-        ctx.World.Retires.Contains p.Record
-        && not (isAbsent ctx.Me)
-        && ctx.HasLost(usedAs p.Record c)
-
-    /// As many as are needed. Where others suffice, nobody is held to have used a retired statement.
-    let sufficient (ctx: Context) (members: Candidate[]) (needed: int) : Candidate seq =
-        members
-        |> Seq.sortBy _.Issuer
-        |> Seq.sortBy (isLost ctx)
-        |> Seq.distinctBy _.Issuer
-        |> Seq.truncate needed
 
     let available =
         Statements(
@@ -245,14 +331,17 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
     /// Whether the trigger needs a retired statement now, but not once the others that are available have arrived. It then waits for those.
     let awaitsOthers (ctx: Context) (asked: Asked) (key: Value) (members: Candidate[]) (needed: int) : bool =
         let suffice (candidates: Candidate[]) : bool =
-            (candidates |> Array.filter (isLost ctx >> not) |> Array.distinctBy _.Issuer).Length
+            (candidates
+             |> Array.filter (isLost request ctx >> not)
+             |> Array.distinctBy _.Issuer)
+                .Length
             >= needed
 
         let sufficeLater () : bool =
             let groups = collect ctx asked available (byzantine ctx asked)
 
-            if binderSlot >= 0 then
-                ctx.Frame[binderSlot] <- key
+            if slots.Binder >= 0 then
+                ctx.Frame[slots.Binder] <- key
 
             groups.Keys.Contains key && suffice (wantedOf ctx asked (groups.Members key))
 
@@ -262,78 +351,15 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         && not (suffice members)
         && sufficeLater ()
 
-    /// Every choice of issuers, and of one candidate for each.
-    let choose (ctx: Context) key (members: Candidate[]) (distinct: Value[]) needed (next: unit -> bool) =
-        // The candidates of each issuer that differ in what the match binds or keeps.
-        let options =
-            distinct
-            |> Array.map (fun i ->
-                members
-                |> Array.filter (fun c -> Value.Same(c.Issuer, i))
-                |> Array.distinctBy (fun c ->
-                    if request.Use = Use.Keep then
-                        Pool.held c.Issuer c.Mine c.Auditors c.Value
-                    else
-                        tuple (maps |> Array.map (fun (struct (f, _)) -> c.Value.Items[f]))))
-
-        let most =
-            if isExact || (issuerSlot < 0 && maps.Length = 0) then
-                needed
-            else
-                distinct.Length
-
-        let chosen = List<int>()
-
-        let each () =
-            if issuerSlot >= 0 then
-                ctx.Frame[issuerSlot] <- sortedSet (chosen |> Seq.map (fun i -> distinct[i]) |> Array.ofSeq)
-
-            let picked: Candidate[] = Array.zeroCreate chosen.Count
-
-            let rec pick k =
-                if k = chosen.Count then
-                    for struct (f, slot) in maps do
-                        ctx.Frame[slot] <- map (picked |> Seq.map (fun c -> c.Issuer, c.Value.Items[f]))
-
-                    let stop = goOn ctx picked next
-
-                    if binderSlot >= 0 then
-                        ctx.Frame[binderSlot] <- key
-
-                    stop
-                else
-                    options[chosen[k]]
-                    |> Array.exists (fun c ->
-                        picked[k] <- c
-                        pick (k + 1))
-
-            pick 0
-
-        let rec subsets start =
-            (chosen.Count >= needed && each ())
-            || (chosen.Count < most
-                && (let mutable stop = false
-                    let mutable i = start
-
-                    while not stop && i < distinct.Length do
-                        chosen.Add i
-                        stop <- subsets (i + 1)
-                        chosen.RemoveAt(chosen.Count - 1)
-                        i <- i + 1
-
-                    stop))
-
-        subsets 0
-
     /// The matches with the candidates that agree on `key`.
     let matches (ctx: Context) (asked: Asked) (groups: Groups) (next: unit -> bool) (key: Value) =
         let members = groups.Members key
 
-        if binderSlot >= 0 then
-            ctx.Frame[binderSlot] <- key
+        if slots.Binder >= 0 then
+            ctx.Frame[slots.Binder] <- key
 
-        if hiddenSlot >= 0 then
-            ctx.Frame[hiddenSlot] <-
+        if slots.Hidden >= 0 then
+            ctx.Frame[slots.Hidden] <-
                 (if agreesOnAll then
                      key
                  else
@@ -351,12 +377,12 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         let distinct = members |> Array.map _.Issuer |> Array.distinct |> Array.sort
 
         distinct.Length >= needed
-        && Shortcuts.firings request ctx (key, needed, members, maps) (fun () ->
-            if issuerSlot >= 0 || maps.Length > 0 || request.Use = Use.Keep then
-                choose ctx key members distinct needed next
+        && Shortcuts.firings request ctx (key, needed, members, slots.Maps) (fun () ->
+            if slots.Issuers >= 0 || slots.Maps.Length > 0 || request.Use = Use.Keep then
+                choose request slots isExact ctx key members distinct needed next
             else
                 not (awaitsOthers ctx asked key members needed)
-                && goOn ctx (sufficient ctx members needed) next)
+                && goOn request ctx (sufficient request ctx members needed) next)
 
     fun ctx next ->
         match valueOr ValueNone ctx (fun () -> ValueSome(asked ctx)) with

@@ -1,0 +1,233 @@
+/// The violations and diagnostics that a search gives rise to.
+module internal Mommie.Checking.Reporting.Findings
+
+open Mommie.Core.Text
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+open Mommie.Core.Semantics.Plan
+open Mommie.Core.Semantics.World
+open Mommie.Core.Semantics.Firing
+open Mommie.Core.Semantics.Start
+open Mommie.Checking
+open Mommie.Checking.Runs
+open Mommie.Checking.Result
+open Mommie.Checking.Search.Explore
+
+/// The violation behind a fault. By symmetry the run may lead to another state than the one that was found.
+let violation (started: Started) (fault: Fault) (trace: Trace.Trace, last: State, failing: Failure) : Violation =
+    let world = started.World
+    let plan = world.Plan
+
+    let noValue property (f: Failure) =
+        {
+            Kind = ViolationKind.Evaluation
+            Property = property
+            Conjunct = ""
+            Span = f.Span
+            Message = f.Message
+            Cause = f.Cause
+            Values = []
+            Trace = trace
+        }
+
+    match fault with
+    | Fault.Invariant(i, _, Some failure) -> noValue plan.Invariants[i].Name failure
+    | Fault.Bound(_, failure) -> noValue "BOUND" failure
+    | Fault.Invariant(i, _, None) ->
+        let p = plan.Invariants[i]
+        let part, values = FalseConjunct.decide started last p.Formula
+        let text = Show.expr world.Program part
+
+        {
+            Kind = ViolationKind.Invariant
+            Property = p.Name
+            Conjunct = text
+            Span = part.Span
+            Message = sprintf "%s is false: %s" p.Name text
+            Cause = None
+            Values = values
+            Trace = trace
+        }
+    | Fault.Step _ ->
+        let failure = failing
+
+        let name =
+            match List.tryLast trace.Steps with
+            | Some s -> s.Transition
+            | None -> ""
+
+        let values =
+            match List.tryLast trace.Steps with
+            | Some s -> s.Bindings
+            | None -> []
+
+        match failure.Assertion with
+        | Some condition ->
+            {
+                Kind = ViolationKind.Assertion
+                Property = name
+                Conjunct = Show.expr world.Program condition
+                Span = failure.Span
+                Message = failure.Message
+                Cause = None
+                Values = values
+                Trace = trace
+            }
+        | None ->
+            { noValue name failure with
+                Values = values
+            }
+
+/// The diagnostic of a temporal property that was not decided.
+let private notDecided (model: Model) (p: Property) why mend =
+    Diagnostic.warning
+        "MOM4005"
+        p.Span
+        (sprintf "the temporal property %s of MODEL %s is not decided: %s" p.Name model.Name why)
+    |> Diagnostic.withMend mend
+
+let coverage (plan: Plan) (explored: Explored) =
+    plan.Nodes
+    |> List.collect (fun n ->
+        n.Transitions
+        |> List.mapi (fun i t ->
+            {
+                Role = n.Node.Role
+                Transition = t.Transition.Name
+                Span = t.Transition.Span
+                Fired =
+                    (match explored.Fired.TryGetValue(struct (n.Node.Role, i)) with
+                     | true, n -> n
+                     | _ -> 0L)
+            }))
+
+/// The diagnostic that shows a violation at its place.
+let complaint (model: Model) (v: Violation) : Diagnostic =
+    Mending.diagnostic model.Name (Recording.violated v) v.Trace v.Cause
+
+/// Why walks decide nothing, and what they came to.
+let walksOnly (e: Explored) =
+    let made = e.Walked |> Option.map _.Made |> Option.defaultValue 0L
+
+    sprintf
+        "it was simulated, not exhausted: no violation in %d random walk%s, the longest of %d step%s, through %s%d distinct states"
+        made
+        (if made = 1L then "" else "s")
+        e.Depth
+        (if e.Depth = 1 then "" else "s")
+        (match e.Walked with
+         | Some { Uncounted = true } -> "more than "
+         | _ -> "")
+        e.Distinct
+
+/// What to know of a run in which different delays are over: nothing orders them.
+let unordered (program: Program) (v: Violation) : Diagnostic list =
+    let text (d: Delay) =
+        match d.Times with
+        | Some e -> $"{d.Duration} * {Show.expr program e}"
+        | None -> d.Duration
+
+    let delays =
+        v.Trace.Steps
+        |> List.choose (fun s ->
+            program.Nodes
+            |> List.collect _.Transitions
+            |> List.tryFind (fun t -> Span.same t.Span s.Span && t.Name = s.Transition)
+            |> Option.bind _.Delay
+            |> Option.map (fun d -> text d, s.Span))
+        |> List.distinctBy fst
+
+    match delays with
+    | [] -> []
+    | (first, span) :: _ ->
+        let others =
+            program.Nodes
+            |> List.collect _.Transitions
+            |> List.choose _.Delay
+            |> List.map text
+            |> List.distinct
+            |> List.filter ((<>) first)
+
+        if others.IsEmpty then
+            []
+        else
+            [
+                Diagnostic.info
+                    "MOM4020"
+                    span
+                    $"in this run {first} is over; a MODEL does not order durations: any may be over before any other, and before {others.Head}"
+                |> Diagnostic.withMend
+                    "Where that cannot happen, let the transition of the longer one ask for a statement that tells the end of the shorter one (docs/language.md, Transitions)."
+            ]
+
+/// Quorums that the MODEL cannot fill.
+let oversized (started: Started) : Diagnostic list =
+    let world = started.World
+
+    [
+        for n in world.Plan.Nodes do
+            for t in n.Transitions do
+                for p in t.Transition.When do
+                    match p.Issuer with
+                    | AtLeast(_, set, count)
+                    | ExactlyMany(_, set, count) ->
+                        match constant started set, constant started count with
+                        | Some members, Some n when n.Number > int64 members.Items.Length ->
+                            let name = Show.expr world.Program set
+
+                            Diagnostic.warning
+                                "MOM4017"
+                                p.Span
+                                $"{t.Transition.Name} asks for {n.Number} of {name}, which has {members.Items.Length} in MODEL {world.Model.Name}: it never fires there"
+                            |> Diagnostic.withMend $"Give {name} more members in the MODEL, or ask for fewer."
+                        | _ -> ()
+                    | _ -> ()
+    ]
+
+/// The warning for a MODEL that checks nothing.
+let unchecked (written: Program) (plan: Plan) : Diagnostic list =
+    let model = plan.Model
+
+    if
+        plan.Invariants.IsEmpty
+        && plan.Temporal.IsEmpty
+        && model.Reaches.IsEmpty
+        && written.Scenarios |> List.forall (fun s -> s.RunsIn <> model.Name)
+    then
+        [
+            Diagnostic.warning "MOM4006" model.Span (sprintf "MODEL %s checks no property" model.Name)
+            |> Diagnostic.withMend "Declare an INVARIANT, or name one after CHECK."
+        ]
+    else
+        []
+
+/// A note for each transition that never fired.
+let silent (model: Model) (covered: Coverage list) : Diagnostic list =
+    covered
+    |> List.filter (fun c -> c.Fired = 0L)
+    |> List.map (fun c ->
+        Diagnostic.info
+            "MOM4007"
+            c.Span
+            (sprintf "transition %s of %s never fired in MODEL %s" c.Transition c.Role model.Name))
+
+/// The warning for a property that was only walked.
+let onlyWalked (model: Model) (p: Property) : Diagnostic =
+    notDecided
+        model
+        p
+        "no random walk violates it, which says nothing of other runs"
+        "Check the MODEL without simulating it."
+
+/// The warning for a property whose search gave no verdict.
+let undecided (written: Program) (model: Model) (p: Property, answer: Liveness.Temporal.Answer) : Diagnostic option =
+    let fix =
+        if model.Timely.IsNone && not written.Durations.IsEmpty then
+            "Bound the timeouts with TIMELY, make the MODEL smaller, or leave the property out of CHECK."
+        else
+            "Make the MODEL smaller, or name the invariants alone after CHECK, and nothing is claimed about the property."
+
+    match answer.Verdict with
+    | Verdict.Undecided why -> Some(notDecided model p why fix)
+    | Verdict.Holds
+    | Verdict.Violated -> None

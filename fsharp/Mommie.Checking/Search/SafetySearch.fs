@@ -1,0 +1,177 @@
+/// Searches a MODEL's states, and starts again with less of a reduction whose side condition fails.
+module internal Mommie.Checking.Search.SafetySearch
+
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+open Mommie.Core.Semantics.Plan
+open Mommie.Core.Semantics.World
+open Mommie.Core.Semantics.Start
+open Mommie.Checking
+open Mommie.Checking.Runs
+open Mommie.Checking.Reductions
+open Mommie.Checking.Reporting
+open Mommie.Checking.Result
+open Mommie.Checking.Search.Explore
+
+/// What the last search found.
+type Outcome =
+    {
+        Explored: Explored
+        /// the reductions that it used
+        Reductions: Set<Reduction>
+        /// the placements of faults that it searched
+        Searched: (Value.Value * Value.Value) list
+        Violation: Violation option
+        /// whether only an earlier search, with more reductions, found the violation
+        FoundEarlier: bool
+        /// a temporal property that a random walk violated
+        Walked: (Property * Liveness.Temporal.Answer) option
+    }
+
+/// The steps through the machine of each temporal property in the first turn beside a search, with four times as many in each next one.
+let private stepsBeside = 1_000L
+
+/// A START has already led to the interesting part, so its properties are walked as soon as the search has this many states.
+let private statesAfterStart: int64 = 2_000L
+
+/// Searches under these placements of faults. `written` is the program before *sinks*.
+let search
+    (options: Options)
+    (written: Program)
+    (started: Started)
+    (placements: (Value.Value * Value.Value) list)
+    : Outcome =
+    let world = started.World
+    let plan = world.Plan
+    let model = plan.Model
+
+    // They spare an exhaustive search states; walks go where they go.
+    let options =
+        if options.Manner.IsSimulation then
+            { options with
+                Reductions =
+                    options.Reductions
+                    - set [ Reduction.Placements; Reduction.Symmetry; Reduction.Lazy ]
+            }
+        else
+            options
+
+    let choice =
+        if options.Reductions.Contains Reduction.Placements then
+            Placements.choose started placements
+        else
+            None
+
+    // Walks through the machines of the temporal properties, and what they found.
+    let walks =
+        lazy
+            (plan.Temporal
+             |> List.choose (fun p ->
+                 Liveness.Temporal.PropertyWalks.Of(options, written, world.Model, p)
+                 |> Option.map (fun w -> p, w)))
+
+    let mutable walked = None
+
+    let walkThem seed depth count steps =
+        walked <-
+            walks.Value
+            |> List.tryPick (fun (p, w) -> w.Take(seed, depth, count, steps) |> Option.map (fun v -> p, w.Answer v))
+
+        Option.isSome walked
+
+    let walkProperties turn =
+        walkThem (int64 turn) Liveness.Temporal.walkDepth System.Int64.MaxValue (stepsBeside <<< (2 * turn))
+
+    // What a reduction rests on is looked at while searching; where it fails, it is searched again with less of it. A violation of an earlier search
+    // counts even if the last one finds none, for the machine made each step of its run again.
+    let rec search options choice late before =
+        let searched =
+            match choice with
+            | Some(c: Placements.Choice) -> c.Searched
+            | None -> placements
+
+        let e = run options started searched placements choice late walkProperties
+        let again = { options with Resume = None }
+
+        // Told at once, so that nothing of this search takes memory during the next one.
+        let found () =
+            before
+            |> Option.orElseWith (fun () ->
+                e.Fault
+                |> Option.bind (fun (paths, f) ->
+                    Reconstruction.tryRun started placements e late paths f
+                    |> Option.map (Findings.violation started f)))
+
+        if e.Uncovered then
+            search again None late (found ())
+        elif e.Blamed.IsEmpty || e.ByWalk then
+            e, choice, late, before
+        elif e.Fault.IsSome then
+            // A shorter run is worth as many states as it took to find this one, and no more.
+            match found () with
+            | Some v when not options.ContinueAfterViolation ->
+                let most =
+                    options.MaxStates
+                    |> Option.map (min e.Distinct)
+                    |> Option.defaultValue e.Distinct
+
+                search { again with MaxStates = Some most } choice Set.empty (Some v)
+            | before -> search again choice Set.empty before
+        else
+            search again choice (Deferrable.less world late e.Blamed) before
+
+    let probe () =
+        let limited =
+            { options with
+                MaxStates = Some(options.MaxStates |> Option.fold min statesAfterStart)
+                Checkpoint = None
+                Resume = None
+            }
+
+        let e, _, _, _ as found = search limited choice Set.empty None
+
+        Some found
+        |> Option.filter (fun _ -> e.Fault.IsNone && e.Stopped.IsSome && (walkProperties 0 || walkProperties 1))
+
+    let walksEarly =
+        model.Opening.IsSome
+        && not plan.Temporal.IsEmpty
+        && options.WalksBeside
+        && not (
+            options.Manner.IsSimulation
+            || options.ContinueAfterViolation
+            || options.SafetyOnly
+        )
+
+    let e, searchedChoice, late, before =
+        (if walksEarly then probe () else None)
+        |> Option.defaultWith (fun () -> search options choice (late options started) None)
+
+    let reductions =
+        options.Reductions
+        |> Set.filter (fun r ->
+            match r with
+            | Reduction.Placements -> choice.IsNone || searchedChoice.IsSome
+            | Reduction.Lazy -> not late.IsEmpty
+            | _ -> true)
+
+    let before = before |> Option.filter (fun _ -> e.Fault.IsNone)
+
+    let violation =
+        e.Fault
+        |> Option.map (fun (paths, f) -> Findings.violation started f (Reconstruction.run started placements e paths f))
+        |> Option.orElse before
+
+    match options.Manner with
+    | Manner.Simulation walks when violation.IsNone && e.Stopped.IsNone ->
+        walkThem walks.Seed walks.Depth walks.Count System.Int64.MaxValue |> ignore
+    | _ -> ()
+
+    {
+        Explored = e
+        Reductions = reductions
+        Searched = searchedChoice |> Option.fold (fun _ c -> c.Searched) placements
+        Violation = violation
+        FoundEarlier = before.IsSome
+        Walked = walked
+    }

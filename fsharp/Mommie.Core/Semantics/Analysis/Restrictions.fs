@@ -1,0 +1,153 @@
+/// What a MODEL leaves out, in the words of the report.
+module Mommie.Core.Semantics.Restrictions
+
+open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
+open Mommie.Core.Model.Types
+open Mommie.Core.Model.Tree
+
+/// A bound that keeps the MODEL finite, with the line of a MODEL that widens it.
+type Limit = { Text: string; Widen: string }
+
+/// Whether values of a type have others inside, records opened, that satisfy the condition.
+let private holds (condition: Type -> bool) (program: Program) (t: Type) =
+    let rec go (seen: Set<string>) t =
+        condition t
+        || (match t with
+            | TRecord r
+            | TPart(r, _) ->
+                not (seen.Contains r)
+                && (program.Records
+                    |> List.tryFind (fun (d: Record) -> d.Name = r)
+                    |> Option.exists (fun d -> d.Fields |> List.exists (fun (f: Binder) -> go (seen.Add r) f.Type)))
+            | TSet t
+            | TSeq t
+            | TOption t -> go seen t
+            | TMap(k, v) -> go seen k || go seen v
+            | TTuple ts -> List.exists (go seen) ts
+            | _ -> false)
+
+    go Set.empty t
+
+let private hasInt = holds (fun t -> t = TInt)
+let private hasString = holds (fun t -> t = TString)
+
+/// The INT range as the summary prints it, where it is made of literals.
+let private showInts (e: Expr) =
+    let rec number (e: Expr) =
+        match e.Node with
+        | IntLiteral i -> Some i
+        | Unary(UnaryOp.Negate, a) -> number a |> Option.map (~-)
+        | _ -> None
+
+    match e.Node with
+    | Binary(BinaryOp.Range, a, b) ->
+        match number a, number b with
+        | Some a, Some b -> sprintf "%d .. %d" a b
+        | _ -> "of INT"
+    | SetLiteral es ->
+        let values = es |> List.choose number
+
+        if values.Length = es.Length then
+            "{ " + String.concat ", " (List.map string values) + " }"
+        else
+            "of INT"
+    | _ -> "of INT"
+
+/// How often something happens at most, for people.
+let private times (e: Expr) =
+    match e.Node with
+    | IntLiteral 0L -> "never called"
+    | IntLiteral 1L -> "called once"
+    | IntLiteral 2L -> "called twice at most"
+    | IntLiteral n -> $"called {n} times at most"
+    | _ -> "called as often as its AT MOST says"
+
+let private perRun (program: Program) (noun: string) (most: Expr option) (item: string) : Limit =
+    let count = most |> Option.fold (fun _ e -> Show.expr program e) "1"
+
+    {
+        Text = $"""a run has at most {count} {noun}{(if count = "1" then "" else "s")}"""
+        Widen = item
+    }
+
+/// The bounds that a line of the MODEL widens. `looked`: the records that patterns read; `chosen`: the EXTERNs that the MODEL answers.
+let limits (program: Program) (model: Model) byzantine looked (chosen: Extern list) : Limit list =
+    let lies =
+        if byzantine then
+            program.Records
+            |> List.filter (fun (r: Record) -> List.contains r.Name looked)
+            |> List.map (fun (r: Record) -> TRecord r.Name)
+        else
+            []
+
+    let reacting (n: Node) (p: Port) =
+        n.Transitions
+        |> List.exists (fun t -> t.On |> Option.exists (fun (input, _) -> input = p.Name))
+
+    let inputs =
+        program.Nodes |> List.collect (fun n -> n.Inputs |> List.filter (reacting n))
+
+    let handed = inputs |> List.collect _.Parameters |> List.map _.Type
+    let answers = chosen |> List.choose _.Result
+    let ints = showInts model.Ints
+
+    [
+        for who, types in [ "liars use", lies; "inputs use", handed; "EXTERNs return", answers ] do
+            if List.exists (hasInt program) types then
+                {
+                    Text = who + " integers " + ints
+                    Widen = "INT a .. b;"
+                }
+        if List.exists (hasString program) (lies @ handed @ answers) then
+            {
+                Text = "texts are those that the program names"
+                Widen = "ASSUME \"another\" != \"\";"
+            }
+        for input in inputs |> List.map _.Name |> List.distinct do
+            for _, _, most in model.Inputs |> List.filter (fun (_, i, _) -> i = input) |> List.truncate 1 do
+                let others =
+                    if model.InputsOf |> List.exists (fun (i, _, _) -> i = input) then
+                        " that no FOR names"
+                    else
+                        ""
+
+                {
+                    Text = $"{input} is {times most} at each node{others}"
+                    Widen = $"INPUT {input} AT MOST n;"
+                }
+        if not program.Restarts.IsEmpty then
+            perRun program "restart" model.MostRestarts "RESTARTS AT MOST n;"
+        if Restarts.allowsDuplicates model then
+            perRun program "duplicate" model.MostDuplicates "DUPLICATES AT MOST n;"
+    ]
+
+/// The other restrictions, as sentences.
+let bounds (model: Model) byzantine adversarial junk =
+    [
+        if byzantine then
+            for o in junk do
+                yield "liars use 1 junk " + o + " beside those that EXTERNs returned"
+
+            for l in model.Lies do
+                yield "LIES restricts what liars say about " + l.Record
+        if model.ExternFree then
+            yield "EXTERN FREE: results of EXTERNs are only taken to be all different, never equal by chance"
+        else if adversarial then
+            yield "each EXTERN with an opaque result is checked free and with two values"
+        if model.Faulty.IsSome then
+            yield "FAULTY fixes who is faulty"
+    ]
+
+/// What *sinks* left out, as one sentence.
+let leftOut (pruned: Sinks.LeftOut) =
+    let each kind names =
+        names |> List.map (fun name -> kind + " " + name)
+
+    match
+        each "transition" (pruned.Transitions |> List.map snd)
+        @ each "variable" (pruned.Variables |> List.map snd)
+        @ each "published" pruned.Records
+    with
+    | [] -> []
+    | names -> [ "nothing checked depends on " + String.concat ", " names + ": left out" ]

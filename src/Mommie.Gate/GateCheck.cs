@@ -1,0 +1,271 @@
+using Mommie.Api;
+using Mommie.Tooling.Input;
+
+namespace Mommie.Gate;
+
+/// <summary>Checks every program against its manifest. What a manifest lists must exist and agree, and what exists must be listed.</summary>
+internal sealed class GateCheck(GateRun run)
+{
+    // Z3 runs in process, so cvc5 is the more independent opinion.
+    private readonly Lazy<string?> second = new(() => SecondOpinion.Find("cvc5", "z3"));
+
+    /// <summary>Checks everything, and changes nothing.</summary>
+    internal GateReport Check()
+    {
+        var manifests = ReadManifests();
+        if (manifests.Count == 0 && run.Findings.Count == 0)
+            run.Find(
+                "MOM8101",
+                run.Root,
+                $"expected a {Manifest.FileName} here or below, found none: nothing is guarded"
+            );
+        // Where a manifest cannot be read, what it lists is not known.
+        if (run.Findings.All(f => f.Code != "MOM8102"))
+            CheckListed(manifests);
+        run.UntilInterrupted(manifests, Check);
+        return run.Report();
+    }
+
+    private List<Manifest> ReadManifests()
+    {
+        var manifests = new List<Manifest>();
+        foreach (
+            var path in Files
+                .In(run.Root, Manifest.FileName, below: true)
+                .Where(p => Path.GetFileName(p) == Manifest.FileName)
+        )
+        {
+            try
+            {
+                manifests.Add(ManifestReader.Read(run.Disk.Read(path)));
+            }
+            catch (InputException bad)
+            {
+                run.Findings.AddRange(bad.Diagnostics);
+            }
+        }
+
+        return manifests;
+    }
+
+    // A deleted entry must not turn the gate green.
+    private void CheckListed(List<Manifest> manifests)
+    {
+        var listed = manifests
+            .SelectMany(m =>
+                m.Programs.SelectMany(p => p.Deployments.Select(d => d.File).Prepend(p.File))
+                    .Select(f => Path.Combine(m.Directory, f))
+            )
+            .Select(Path.GetFullPath)
+            .ToHashSet(StringComparer.Ordinal);
+        var there = Files.In(run.Root, ".mommie", below: true).Concat(Files.In(run.Root, ".deploy", below: true));
+        foreach (var file in there.Where(file => !listed.Contains(Path.GetFullPath(file))))
+            run.Find("MOM8108", file, "no manifest lists this file, so nothing guards it");
+    }
+
+    private void Check(Manifest manifest)
+    {
+        var generated = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var twice in manifest.Programs.GroupBy(p => p.File).Where(g => g.Count() > 1))
+            run.Find("MOM8102", manifest.Path, $"the program {twice.Key} is listed twice");
+        foreach (var entry in manifest.Programs)
+            Check(manifest, entry, generated);
+        CheckGenerated(manifest, generated);
+    }
+
+    private void Check(Manifest manifest, ProgramEntry entry, Dictionary<string, string> generated)
+    {
+        var path = Path.Combine(manifest.Directory, entry.File);
+        var missing = entry
+            .Deployments.Select(d => Path.Combine(manifest.Directory, d.File))
+            .Prepend(path)
+            .Where(file => !File.Exists(file))
+            .ToList();
+        foreach (var file in missing)
+            run.Find("MOM8106", file, $"{manifest.Path} lists this file, but it is not there");
+        if (missing.Contains(path))
+            return;
+
+        var observed = run.Observe(
+            manifest,
+            TlaLayout.Of(manifest),
+            entry.File,
+            entry,
+            entry.Deployments.Select(d => d.File).Where(f => !missing.Contains(Path.Combine(manifest.Directory, f))),
+            generated,
+            proofsAsFound: true
+        );
+        foreach (var deep in entry.Models.Where(m => m.Walks is not null && observed.Names.Contains(m.Name)))
+            Walk(path, deep);
+        foreach (var model in observed.Report.Models)
+        {
+            if (entry.Models.FirstOrDefault(m => m.Name == model.Name) is { } expected)
+                Compare(path, expected.Semantics ?? manifest.Semantics, expected, model);
+            else
+                run.Find(
+                    "MOM8108",
+                    manifest.Path,
+                    $"{entry.File}: MODEL {model.Name} is not listed, so nothing guards it"
+                );
+        }
+
+        if (observed.Report.Verdict != Verdict.Error)
+        {
+            foreach (var gone in entry.Models.Where(m => !observed.Names.Contains(m.Name)))
+                run.Find("MOM8106", path, $"{manifest.Path} lists a MODEL {gone.Name}, but the program has none");
+            CheckTlaList(manifest, entry, observed.Tla);
+        }
+
+        foreach (var deployment in observed.Report.Deployments)
+        {
+            var file = Path.GetFullPath(deployment.File);
+            var expected = entry.Deployments.First(d =>
+                Path.GetFullPath(Path.Combine(manifest.Directory, d.File)) == file
+            );
+            Add(deployment.File, manifest.Semantics, Expectations.Differences(expected, deployment));
+        }
+
+        if (run.ProofsOfInvariants(manifest, entry, observed.Report, generated) is { } proofs)
+        {
+            proofs.Check();
+            run.Record(proofs);
+        }
+
+        if (second.Value is { } other)
+        {
+            foreach (var deployment in observed.Report.Deployments)
+                run.Findings.AddRange(SecondOpinion.On(other, deployment, run.Cancel));
+        }
+    }
+
+    private void Compare(string path, int semantics, ModelEntry expected, ModelReport found)
+    {
+        Add(path, semantics, Expectations.Differences(expected, found));
+        if (expected.Vacuous is null && found.Vacuous.Count > 0)
+            Older(path, $"MODEL {found.Name}: the manifest does not record that `{found.Vacuous[0]}` is vacuous");
+    }
+
+    // A violation too deep for a search is looked for by walks: they hold the verdict and the property.
+    private void Walk(string path, ModelEntry expected)
+    {
+        var options = new VerifyOptions
+        {
+            Models = [expected.Name],
+            Simulate = expected.Walks ?? 1,
+            Advice = false,
+        };
+        var report = Verifier.Verify(run.Disk.Read(path), [], options, run.Progress, run.Cancel);
+        run.Cancel.ThrowIfCancellationRequested();
+        run.Models++;
+        var found = report.Models is [var model, ..] ? model.Violated?.Property : null;
+        run.Lines.Add(
+            $"  MODEL {expected.Name}: {(found is null ? "no violation" : $"{found} is violated")}, by walks"
+        );
+        if (found != expected.Violated)
+            run.Find(
+                "MOM8103",
+                path,
+                $"MODEL {expected.Name}: expected {expected.Violated} to be violated within {Words.Count(expected.Walks ?? 1, "walk")}, found {found ?? "no violation"}"
+            );
+    }
+
+    private void CheckTlaList(Manifest manifest, ProgramEntry entry, IReadOnlyList<string> tla)
+    {
+        // What is emitted is compared as a whole there.
+        if (manifest.Semantics < Manifest.Present)
+            return;
+        foreach (var file in tla.Where(f => !entry.Tla.Contains(f)))
+            run.Find("MOM8108", manifest.Path, $"{entry.File}: the emitted file {file} is not listed");
+        foreach (var name in entry.Tla.Where(name => !tla.Contains(name)))
+            run.Find("MOM8107", manifest.Path, $"{entry.File}: {name} is listed, but nothing emits it");
+    }
+
+    private void CheckGenerated(Manifest manifest, Dictionary<string, string> generated)
+    {
+        var layout = TlaLayout.Of(manifest);
+        if (manifest.Semantics < Manifest.Present)
+        {
+            run.GeneratedFiles += generated.Count;
+            var others = generated
+                .Where(g => run.Disk.TryRead(g.Key)?.Text != g.Value)
+                .Select(g => g.Key)
+                .Concat(run.Generatable(manifest, layout).Where(path => !generated.ContainsKey(path)))
+                .Order(StringComparer.Ordinal)
+                .ToList();
+            if (others.Count > 0)
+                Older(
+                    manifest.Path,
+                    $"{Words.Count(others.Count, "generated file")} not as this version writes them, {others[0]} first"
+                );
+            return;
+        }
+
+        foreach (var (path, text) in generated)
+        {
+            run.GeneratedFiles++;
+            if (run.Disk.TryRead(path) is not { } committed)
+                run.Find("MOM8106", path, "this generated file is missing");
+            else if (committed.Text == text)
+                continue;
+            else if (
+                Path.GetFileName(path) == ProofFiles.List
+                && CertificateComparison.OtherSolver(committed.Text, text) is { } other
+            )
+                Remark("MOM8112", path, $"written by {other}: cores were not compared");
+            else
+                Differs(path, committed.Text, text);
+        }
+
+        foreach (var path in run.Generatable(manifest, layout).Where(path => !generated.ContainsKey(path)))
+            run.Find("MOM8107", path, "nothing generates this file");
+    }
+
+    private void Differs(string path, string found, string expected)
+    {
+        var a = found.Split('\n');
+        var b = expected.Split('\n');
+        var line = a.Zip(b).TakeWhile(pair => pair.First == pair.Second).Count();
+        var span = new SourceSpan(path, line + 1, 1, line + 1, line < a.Length ? a[line].Length + 1 : 1);
+        run.Findings.Add(
+            Diagnostic.Create(
+                "MOM8105",
+                Severity.Error,
+                span,
+                $"expected `{Clip(b, line)}`, found `{Clip(a, line)}`: the committed file is not what is generated",
+                "`mommie gate --update` writes it anew."
+            )
+        );
+
+        static string Clip(string[] lines, int line)
+        {
+            var text = line < lines.Length ? lines[line].Trim() : "the end of the file";
+            return text.Length <= 80 ? text : text[..80] + "...";
+        }
+    }
+
+    private void Add(string file, int semantics, IEnumerable<Difference> differences)
+    {
+        foreach (var difference in differences)
+        {
+            if (difference.IsCount && semantics < Manifest.Present)
+                Older(file, difference.Message);
+            else
+                run.Find(difference.Code, file, difference.Message, difference.Place);
+        }
+    }
+
+    // An earlier version counted and wrote otherwise, and the verdicts are the same.
+    private void Older(string file, string message) =>
+        run.Findings.Add(
+            Diagnostic.Create(
+                "MOM8113",
+                Severity.Info,
+                SourceSpan.WholeFile(file),
+                message,
+                "`mommie gate --update` records what this version finds."
+            )
+        );
+
+    private void Remark(string code, string file, string message) =>
+        run.Findings.Add(Diagnostic.Create(code, Severity.Info, SourceSpan.WholeFile(file), message, null));
+}
