@@ -237,7 +237,7 @@ let check (options: Options) (program: Program) (model: Model) : ModelResult =
     else
         try
             match start plan with
-            | Error problems -> nothing options plan "constants have no value" problems
+            | Error problems -> nothing options plan "a constant is undefined" problems
             | Ok started ->
                 match assumptions started with
                 | [] ->
@@ -254,7 +254,7 @@ let check (options: Options) (program: Program) (model: Model) : ModelResult =
                 "a universe is too large"
                 [
                     Diagnostic.error "MOM4011" model.Span (sprintf "MODEL %s: %s" model.Name message)
-                    |> Diagnostic.withMend "Make the MODEL smaller, or restrict what liars say with LIES."
+                    |> Diagnostic.withMend "Make the MODEL smaller, or restrict what Byzantine nodes say with LIES."
                 ]
         | Search.BreadthFirst.CannotResume reason ->
             let path = Option.defaultValue "" options.Resume
@@ -262,20 +262,20 @@ let check (options: Options) (program: Program) (model: Model) : ModelResult =
             nothing
                 options
                 plan
-                "the checkpoint cannot be gone on from"
+                "the checkpoint cannot be resumed"
                 [
                     Diagnostic.error
                         "MOM4030"
                         model.Span
-                        (sprintf "MODEL %s cannot go on from %s: %s" model.Name path reason)
+                        (sprintf "MODEL %s cannot resume from %s: %s" model.Name path reason)
                     |> Diagnostic.withMend
-                        "Go on with the program, MODEL and options that the checkpoint was made with, or start again without --resume."
+                        "Resume with the program, MODEL and options that the checkpoint was made with, or start again without --resume."
                 ]
         | NoValue(span, message, kind) ->
             nothing
                 options
                 plan
-                "an expression that the MODEL needs has no value"
+                "an expression that the MODEL needs is undefined"
                 [
                     Diagnostic.error "MOM4003" span (sprintf "in MODEL %s: %s" model.Name message)
                     |> Mending.withFix kind

@@ -239,7 +239,7 @@ type private Replayer(started: Started, recording: Recording) =
                        | Some _ -> true)))
         |> List.map (fun a ->
             let arguments = a.Arguments |> List.map show |> String.concat ", "
-            $"the trace does not tell what {a.Extern}({arguments}) answered: write it into 'answers' of the step")
+            $"the trace does not record what {a.Extern}({arguments}) answered: write it into 'answers' of the step")
 
     // The states after a step of the machine that is as told; otherwise what differs where least does.
     let matching (move: Firing.StepId) (frontier: State list) (s: Step) : Result<State list, string list option> =
@@ -304,7 +304,7 @@ type private Replayer(started: Started, recording: Recording) =
 
                 if not lies && not isPublished then
                     if isTold u.Issuer then
-                        wrong $"{u.Issuer} has not published {show u.Value} so, and it does not lie"
+                        wrong $"{u.Issuer} has not published {show u.Value} with these slots, and it is not Byzantine"
 
                     match world.PublishedAt.TryGetValue u.Record with
                     | true, place -> next[place] <- add next[place] statement
@@ -360,7 +360,7 @@ type private Replayer(started: Started, recording: Recording) =
                 next[queue] <- ofSeq (Array.append state[queue].Items [| call |])
                 next)
         | Some(_, parameters) ->
-            wrong $"{s.Transition} has {parameters.Length} parameters, the trace tells {s.Arguments.Length} arguments"
+            wrong $"{s.Transition} has {parameters.Length} parameters, the trace has {s.Arguments.Length} arguments"
         // A call that no transition takes waits for ever.
         | None when hasInput s s.Transition -> frontier
         | None -> wrong $"{s.Node} has no INPUT {s.Transition}"
@@ -534,7 +534,7 @@ type private Replayer(started: Started, recording: Recording) =
                 let show = Show.value world.Program
 
                 Error(
-                    $"FAULTS does not allow that {show liars} lie"
+                    $"FAULTS does not allow {show liars} to be Byzantine"
                     + (if stopping.Items.Length > 0 then
                            $" and {show stopping} may crash"
                        else

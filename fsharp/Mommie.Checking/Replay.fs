@@ -122,7 +122,7 @@ let private claim
                     if v.Kind = "evaluation" then
                         None
                     else
-                        Some $"{v.Property} has no value in the last state"
+                        Some $"{v.Property} is undefined in the last state"
         | _ -> None
 
 let private run (started: Started) placements (recording: Recording) : Outcome =

@@ -13,7 +13,7 @@ try
 {
     var calls = Demo.Run(Console.Out, assertions, stride, trace);
     Console.WriteLine(
-        $"{assertions.Checked} bodies held against their body specs, no difference; {calls} calls of execute"
+        $"{assertions.Checked} bodies validated against their body specs, no difference; {calls} calls of execute"
     );
     return 0;
 }

@@ -39,7 +39,7 @@ internal sealed record Casting(NodeRole? Clients, CallSheet? Calls, bool HasLoad
             throw new InputException(
                 "MOM6009",
                 "",
-                $"what {clients.Inputs[0].Name} takes is the application's, and cannot be made up",
+                $"what {clients.Inputs[0].Name} takes is the application's, and cannot be generated",
                 $"Say what the clients call, with # for the number of the call: --call \"{clients.Inputs[0].Name} a#\"."
             );
         return new(clients, calls, true);

@@ -67,7 +67,7 @@ internal sealed class RunResults(Plan plan, RunOptions options, LocalCluster clu
             Find(
                 "MOM6008",
                 Severity.Warning,
-                $"{Words.List(full)} had no room for more of what another says: the program does not RETIRE it, and --room gives more",
+                $"{Words.List(full)} refused statements over an issuer's quota: RETIRE them in the program, or raise --limit IssuerBytes",
                 ExitCode.Ok
             );
         if (isInterrupted)

@@ -8,7 +8,7 @@ namespace Mommie.Gate;
 internal sealed class ManifestReader
 {
     private const string Mend =
-        "Mend it by hand, or remove the file: `mommie gate --update` then writes a new one, without what was marked by hand.";
+        "Fix it by hand, or remove the file: `mommie gate --update` then writes a new one, without what was marked by hand.";
 
     private readonly string path;
     private readonly List<Diagnostic> errors = [];
@@ -34,7 +34,7 @@ internal sealed class ManifestReader
                     "MOM8102",
                     Severity.Error,
                     new SourceSpan(source.Path, line, column, line, column + 1),
-                    "expected JSON, found a text that is not",
+                    "expected JSON, found something else",
                     Mend
                 ),
             ]);

@@ -64,7 +64,7 @@ internal sealed class StoredProofs(
             Fail(
                 "MOM8105",
                 SourceSpan.WholeFile(ScriptPath),
-                "this proof was edited, or written for another program text, other invariants or other lemmas",
+                "this proof was edited, or written for another version of the program, other invariants or other lemmas",
                 "`mommie gate --update` rewrites it."
             );
     }

@@ -119,7 +119,7 @@ let tests =
 
                 let row = table text |> List.find (fun r -> r.Name = "RSA-4096")
                 Expect.equal (cells row) ("RSA-4096", [ "yes"; "no"; "no"; "yes"; "yes" ], "") "as GROUP"
-                Expect.equal row.Cost "one code" "as GROUP"
+                Expect.equal row.Cost "one MAC" "as GROUP"
             }
 
             test "a description without instances is shown with a sound hash" {

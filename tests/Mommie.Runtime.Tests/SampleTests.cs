@@ -50,7 +50,7 @@ public sealed class SampleTests
     }
 
     [Theory]
-    [InlineData("", 0, "21 bodies held against their body specs, no difference; 12 calls of execute")]
+    [InlineData("", 0, "21 bodies validated against their body specs, no difference; 12 calls of execute")]
     [InlineData("--off-by-one", 1, "    actual    2")]
     public void The_program_ends_as_documented(string argument, int exitCode, string lastLine)
     {

@@ -222,7 +222,7 @@ type Planner =
             [
                 Diagnostic.error "MOM6005" (Load.wholeFile proof.File) $"the deployment {proof.Name} is {verdict}"
                 |> Diagnostic.withMend
-                    "`mommie verify` says why and what would mend it; --allow-unproved goes on all the same."
+                    "`mommie verify` says why, and how to fix it; --allow-unproved continues anyway."
             ]
 
         match proof.Verdict with

@@ -71,10 +71,10 @@ let private misfit (before: (SourceText * Recording) list) (source: SourceText, 
         else
             r.Nodes
             |> List.tryFind (fun n -> List.contains n o.Nodes)
-            |> Option.map (fun n -> $"it tells of {n}, and so does {other.Path}")
+            |> Option.map (fun n -> $"it covers {n}, and so does {other.Path}")
 
     if not r.Open || r.Nodes.IsEmpty || r.Violated.IsSome || r.Trace.Cycle.IsSome then
-        Some "it tells a whole run"
+        Some "it covers a whole run"
     else
         List.tryPick against before
 

@@ -117,7 +117,7 @@ type Traces =
                         Mommie.Core.Text.Diagnostic.warning
                             "MOM4103"
                             (Load.wholeFile trace.Path)
-                            $"the trace was made from another text than that of {program.Path}"
+                            $"the trace was made from another version of {program.Path}"
                     ]
 
             let placed (d: Mommie.Core.Text.Diagnostic) =

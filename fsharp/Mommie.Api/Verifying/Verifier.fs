@@ -288,7 +288,7 @@ type Verifier =
                             Diagnostic.info
                                 "MOM8013"
                                 (Load.wholeFile source.Path)
-                                "no MODEL was checked: the deployments keep what the program promises, and what that is was left open"
+                                "no MODEL was checked: the deployments preserve the program's properties, but the program itself was not checked"
                         ]
 
                 let diagnostics =

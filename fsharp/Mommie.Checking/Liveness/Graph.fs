@@ -86,7 +86,7 @@ let exploreAmong
                     | Truth.True -> true
                     | Truth.False -> false
                     | Truth.NoValue failure ->
-                        stop ("BOUND has no value: " + failure.Message)
+                        stop ("BOUND is undefined: " + failure.Message)
                         false)
 
             if inside then
@@ -121,7 +121,7 @@ let exploreAmong
             state,
             MoveVisit(fun move successor failure ->
                 match failure with
-                | Some f -> stop ("a step of the machine has no value: " + f.Message)
+                | Some f -> stop ("a step is undefined: " + f.Message)
                 | None ->
                     move.Does |> ValueOption.iter (taken.Add >> ignore)
                     let target = reach successor

@@ -20,7 +20,7 @@ let private undecided (plan: Plan) (why: string) : Answer =
 let private on (plan: Plan) (search: Started -> Answer) : Answer =
     try
         match start plan with
-        | Error _ -> undecided plan "constants have no value"
+        | Error _ -> undecided plan "a constant is undefined"
         | Ok started -> search started
     with
     | Interrupted -> undecided plan "cancelled"

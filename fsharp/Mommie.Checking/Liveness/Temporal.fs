@@ -185,7 +185,7 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
                                     retired d
                                     |> Option.orElseWith (fun () -> uncited d)
                                     |> Option.defaultValue
-                                        "it needs statements that nobody has to deliver: a liar's, a crashed node's, one only audited, or one whose UNTIL holds"
+                                        "it needs statements that nobody has to deliver: a Byzantine node's, a crashed node's, one only audited, or one whose UNTIL holds"
 
                             say ("never: " + node + "." + t.Name) why
                 | ValueSome d when d.Kind = StepKind.Deliver ->
@@ -413,7 +413,7 @@ type PropertyWalks private (options: Options, plan: Plan, started: Started, walk
               Verdict.Violated
               (Some v)
               walker.Steps
-              [ $"PROPERTY {v.Property}: violated by a random walk through its machine" ] with
+              [ $"PROPERTY {v.Property}: violated by a random walk" ] with
             ByWalk = true
         }
 
@@ -492,10 +492,10 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
 
         let how =
             sprintf
-                "PROPERTY %s: %d states of its %s, crashes and promises included%s"
+                "PROPERTY %s: %s search: %s states%s"
                 live.Property.Name
-                states
-                (if live.Coarse then "coarse machine" else "machine")
+                (if live.Coarse then "coarse liveness" else "liveness")
+                (states.ToString("N0", System.Globalization.CultureInfo.InvariantCulture))
                 (match arriving with
                  | [] -> ""
                  | names -> ", a step for the arrival of each " + String.concat ", " names)

@@ -157,7 +157,7 @@ let unordered (program: Program) (v: Violation) : Diagnostic list =
                     span
                     $"in this run {first} is over; a MODEL does not order durations: any may be over before any other, and before {others.Head}"
                 |> Diagnostic.withMend
-                    "Where that cannot happen, let the transition of the longer one ask for a statement that tells the end of the shorter one (docs/language.md, Transitions)."
+                    "If that cannot happen, let the transition of the longer one wait for a statement that reports the end of the shorter one (docs/language.md, Transitions)."
             ]
 
 /// Quorums that the MODEL cannot fill.

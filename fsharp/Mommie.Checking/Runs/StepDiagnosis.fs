@@ -94,9 +94,9 @@ let missing (world: World) (state: State) (node: Value) (s: Statement) : string 
             if says || published.Length > 0 then
                 None
             else
-                Some $"{s.Issuer} lies, but in this MODEL nobody can say {said}"
+                Some $"{s.Issuer} is Byzantine, but in this MODEL nobody can say {said}"
         elif published.Length = 0 then
-            Some $"{s.Issuer} has not published {said}, and it does not lie"
+            Some $"{s.Issuer} has not published {said}, and it is not Byzantine"
         elif not (Array.exists reaches published) then
             Some $"{s.Issuer} has published {said}, but not to {node.Text}"
         elif not (published |> Array.exists (fun p -> reaches p && covers p)) then

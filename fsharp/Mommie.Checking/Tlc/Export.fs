@@ -103,7 +103,7 @@ let files
                     Diagnostic.warning
                         "MOM5208"
                         live.Property.Span
-                        $"PROPERTY {live.Property.Name} of MODEL {m.Model} is not exported: only invariants are held against TLC"))
+                        $"PROPERTY {live.Property.Name} of MODEL {m.Model} is not exported: only invariants are compared with TLC"))
 
         let established =
             exported
@@ -135,7 +135,7 @@ let files
                     let name = m.Emission.Names.Global(Scope.Key.property p, p)
                     Ok $"{m.Root} violated {name} {r.DistinctStates}"
                 | Verdict.Violated, _ ->
-                    refused "its run ends with an error, where TLC stops before it has counted all states"
+                    refused "its run ends with an error, so TLC stops before it has counted all states"
                 | Verdict.Undecided why, _ -> refused $"it is undecided ({why})")
 
         match

@@ -241,10 +241,10 @@ let private concludeTemporal (emitted: Emit.ModelEmission) (live: Liveness) (rep
                         $"TLC's run for {property.Name} of MODEL {model.Name} decides nothing: {why}"
                 ]
             | Error why ->
-                Verdict.Undecided "TLC found a run that cannot be held against the definition of fairness",
+                Verdict.Undecided "TLC found a run that cannot be validated against the definition of fairness",
                 None,
                 [
-                    Diagnostic.warning "MOM5204" model.Span $"TLC's run cannot be told in the program's terms: {why}"
+                    Diagnostic.warning "MOM5204" model.Span $"TLC's run cannot be reported in the program's terms: {why}"
                 ]
         | None -> undecided "cancelled"
         | Some code when report.Finished && code = 0 && report.Errors.Count = 0 ->
@@ -261,7 +261,7 @@ let private concludeTemporal (emitted: Emit.ModelEmission) (live: Liveness) (rep
             plan.Bounds
             @ Timeouts.describe model
             @ [
-                $"PROPERTY {property.Name}: {report.Distinct} states of its machine, crashes and promises included"
+                $"PROPERTY {property.Name}: liveness search: {report.Distinct:N0} states"
             ]
     }
 
@@ -313,7 +313,7 @@ let private concludeInvariants (emitted: Emit.ModelEmission) (report: Report) (e
                 Trace = Trace.empty
             },
         [
-            Diagnostic.warning "MOM5204" model.Span $"TLC's run cannot be told in the program's terms: {why}"
+            Diagnostic.warning "MOM5204" model.Span $"TLC's run cannot be reported in the program's terms: {why}"
         ]
 
     // The distributed mode of TLC 2.19 names no invariant and prints the last steps of a run alone.

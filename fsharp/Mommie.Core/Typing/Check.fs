@@ -148,7 +148,7 @@ let private unheard (ctx: Context) (nodes: M.Node list) =
                 ctx
                 "MOM2904"
                 p.Span
-                $"no NODE publishes a {p.Record}: this trigger waits for what only a liar could say"
+                $"no NODE publishes a {p.Record}: this trigger waits for what only a Byzantine node could say"
                 $"Publish it somewhere: PUBLISH [ME, V, A] {p.Record}(...);"
 
 /// The program typed as far as it can be, whatever is wrong with it.

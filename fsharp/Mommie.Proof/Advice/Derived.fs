@@ -301,8 +301,8 @@ let private has (p: Party) (k: KeyDescription) = List.contains p k.Parameters
 let private cost (m: Mechanism) =
     match m.Evidence with
     | OnChannel -> "no token"
-    | Token(made, check) when made.Name = check.Name && has Party.Verifier made -> "a code per verifier"
-    | Token(made, check) when made.Name = check.Name -> "one code"
+    | Token(made, check) when made.Name = check.Name && has Party.Verifier made -> "one MAC per verifier"
+    | Token(made, check) when made.Name = check.Name -> "one MAC"
     | Token(made, _) when has Party.Verifier made -> "a signature per verifier"
     | Token _ -> "one signature"
     | Attested party -> "a message to " + party + " and its answers"
@@ -444,7 +444,7 @@ let private derive (bench: Bench) builtIn (own: DeploymentTree.Mechanism list) (
             | NotKnown _, _ -> enough
             | _ ->
                 {
-                    Answer = NotKnown "TRUST does not tell"
+                    Answer = NotKnown "TRUST does not say"
                     Because = enough.Because @ less.Because
                     Questions = enough.Questions @ less.Questions
                 }

@@ -433,7 +433,7 @@ let excess
                                      + "` is stronger than anything needs here: everything is proved with `"
                                      + m
                                      + "`, too")
-                                |> Diagnostic.withMend ("Write `" + m + "` where what it saves matters.")
+                                |> Diagnostic.withMend ("Write `" + m + "` if the saving matters.")
                                 |> Diagnostic.withFix ("write " + m) (useSpan u) m
                             | None -> ()
                 | _ -> ()

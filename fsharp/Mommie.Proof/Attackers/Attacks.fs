@@ -193,7 +193,7 @@ let story
     | LyingParty ->
         [
             signer
-            + " is corrupt: nothing in [Principals] says that it is trusted, and FAULTS lets it lie."
+            + " is corrupt: nothing in [Principals] says that it is trusted, and FAULTS lets it be Byzantine."
             |> note
             signer + " says to " + receiver + " that " + claim + " was published."
             |> forges signer signer receiver claim

@@ -325,7 +325,7 @@ let issuerPart (ctx: Context) (site: Site) : Part =
                  + site.Transition
                  + " publishes "
                  + site.Record
-                 + " only where its conditions on ME allow it"))
+                 + " only if its conditions on ME allow it"))
             f
 
 /// The duty that limits of whom a statement is believed.

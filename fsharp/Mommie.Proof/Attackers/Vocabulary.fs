@@ -531,7 +531,7 @@ let collisionFree (h: string) =
 let tags =
     assumption
         "tags"
-        "leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)"
+        "leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)"
 
 /// That a statement of a batch can be checked by itself.
 let paths =

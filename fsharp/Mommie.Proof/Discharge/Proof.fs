@@ -280,7 +280,7 @@ let private proveWith
                             (wholeFile file)
                             "no cluster is as the program's ASSUME and this deployment's constants and principals say"
                         |> Diagnostic.withMend
-                            "Mend the constants: where premises contradict each other, anything could be proved."
+                            "Fix the constants: if premises contradict each other, anything could be proved."
                     )
                 | Unknown reason ->
                     Some(

@@ -110,11 +110,11 @@ let private step (ctx: Context) (site: Site) (line: Line) (p: Passage) (matches:
                     ]
                 given
                     "path"
-                    "a path has come to a digest of the tree, and shows a text for it"
+                    "a path has come to a digest of the tree, and shows a preimage of it"
                     (conj [ hash "sealed" "reached"; hash "shown" "reached" ])
                 given
                     "sealed"
-                    "what the sealer made the digest of: a statement of the batch, two digests of the tree, or a text of another kind under the same key"
+                    "what the sealer made the digest of: a statement of the batch, two digests of the tree, or a message of another kind under the same key"
                     (disj
                         [
                             leaf "sealed" "one"
@@ -196,7 +196,7 @@ let private step (ctx: Context) (site: Site) (line: Line) (p: Passage) (matches:
                         [
                             issuer + " seals a batch of statements under one token of " + u.Text + "."
                             |> sends issuer "the receiver" "a batch"
-                            "An attacker shows a path to the root that ends in a statement which is not in the batch: two texts have one digest, or a text of one kind is read as another."
+                            "An attacker shows a path to the root that ends in a statement which is not in the batch: two messages have one digest, or a message of one kind is read as another."
                             |> forges theNetwork issuer "the receiver" "a statement that is not in the batch"
                             note ("The token verifies, and the receiver takes the statement for " + issuer + "'s.")
                         ]
@@ -249,7 +249,7 @@ let private sealing (ctx: Context) (site: Site) (line: Line) (b: Batch) (p: Pass
                             notes
                                 [
                                     publishes + ", which waits for a batch."
-                                    "No batch has room for it: by the line `"
+                                    "No batch can take it: by the line `"
                                     + line.Text
                                     + "` it holds 0 statements."
                                     "The statement is never sent."

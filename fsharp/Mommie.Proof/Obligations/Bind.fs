@@ -96,7 +96,7 @@ let private bindRule (u: Use) (covered: Formula) : Part =
                  + ")"))
             rule
     | Token _, None ->
-        under (assumption (symbol ("tokens." + u.Text)) ("no two texts have one token of " + u.Text)) rule
+        under (assumption (symbol ("tokens." + u.Text)) (u.Text + " is collision resistant")) rule
     | Attested _, _
     | AttestedBySet _, _ -> noPart
 

@@ -108,7 +108,7 @@ let private coverPairs (ctx: Context) (site: Site) =
                         + to'
                         + ": the message has no token, and "
                         + receiver
-                        + " has no way to tell who sent it."
+                        + " has no way to know who sent it."
                         |> note
                     ]
                 Mend = Some("Add `" + from + " -> " + to' + " : HMAC-SHA256;` under [Authentication].")

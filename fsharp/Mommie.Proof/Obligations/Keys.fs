@@ -310,11 +310,11 @@ let private keysOne (ctx: Context) (site: Site) (p: Passage) (made: KeyDescripti
         | PublishedToParty -> conj [ copied; neg (Same(from, leg.Signer)) ]
 
     let claim =
-        "nobody who may lie holds a key with which honest principals make tokens of "
+        "nobody who may be Byzantine holds a key with which honest principals make tokens of "
         + u.Text
         + " for "
         + site.Record
-        + ", and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart"
+        + ", and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish"
 
     let deployments =
         if Set.contains CoversDeployment u.Mechanism.Covers then

@@ -100,7 +100,7 @@ let cover (ctx: Context) (site: Site) : Obligation list =
                 ]
                 ("every two members of "
                  + set
-                 + " have a line under [Authentication] over which they tell each other what they attest of "
+                 + " have a line under [Authentication] over which they report to each other what they attest of "
                  + site.Record)
                 None
                 (fun scene ->
@@ -110,11 +110,11 @@ let cover (ctx: Context) (site: Site) : Obligation list =
                         Steps =
                             [
                                 issuer
-                                + " is corrupt and tells only some members of "
+                                + " is corrupt and informs only some members of "
                                 + set
                                 + " of "
                                 + statement ctx site scene
-                                + ": enough, with the liars among them, to convince one receiver."
+                                + ": enough, with the Byzantine nodes among them, to convince one receiver."
                                 |> forges issuer issuer ("some of " + set) (statement ctx site scene)
                                 "The others could attest it because those do, but no line under [Authentication] matches "
                                 + set
@@ -227,7 +227,7 @@ let believed (ctx: Context) (site: Site) : Obligation list =
                                         + " can be made to believe that another attests "
                                         + statement ctx site scene
                                         + ", which it never did: somebody else can make the token, or the token does not cover all of it."
-                                        "Told so in the name of enough members it attests the statement itself, and so do the others."
+                                        "On such reports in the name of enough members, it attests the statement itself, and so do the others."
                                     ]
                             Mend = Some("Use HMAC-SHA256 on the line `" + l.Text + "`.")
                         })

@@ -193,7 +193,7 @@ let private tokens (ctx: Context) (site: Site) (p: Passage) : Obligation =
                             receiver
                             + " counts two issuers of "
                             + site.Record
-                            + " where one has spoken: a quorum is reached that does not exist."
+                            + " when only one has spoken: a quorum is reached that does not exist."
                             |> note
                         ]
                     Mend = Some("Let " + u.Text + " cover it: COVERS (ALL).")

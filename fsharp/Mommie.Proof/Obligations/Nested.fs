@@ -90,7 +90,7 @@ let private trust ctx site (convinced, h: Hop, y: Term) =
         h
         false
         ""
-        (plain y + ", on which " + h.Use.Text + " relies, never lies")
+        (plain y + ", on which " + h.Use.Text + " relies, is never Byzantine")
         h.Use.Span
         [ negated (corrupt y) ]
         []
@@ -101,7 +101,7 @@ let private trust ctx site (convinced, h: Hop, y: Term) =
                 Steps =
                     [
                         plain y
-                        + " may be corrupt: FAULTS lets it lie, and [Principals] does not declare it TRUSTED."
+                        + " may be corrupt: FAULTS lets it be Byzantine, and [Principals] does not declare it TRUSTED."
                         |> note
                         plain y
                         + " attests to "
@@ -118,7 +118,7 @@ let private trust ctx site (convinced, h: Hop, y: Term) =
                         + speaker
                         + " is held to what "
                         + plain y
-                        + " made up."
+                        + " forged."
                         |> note
                     ]
                 Mend = Some "Name a principal that [Principals] declares TRUSTED, or use RSA: it trusts nobody."

@@ -100,16 +100,16 @@ let private numbers (ctx: Context) (role: string) (threshold: Mommie.Core.Syntax
 
         let failing =
             if List.contains None faults then
-                "FAULTS lets any number of them lie or stop, and no threshold is above that."
+                "FAULTS lets any number of them be Byzantine or crash, and no threshold is above that."
             else
                 let b = List.sumBy (Option.defaultValue 0L) faults
 
                 if t < 0L then
                     "A threshold below 0 lets nobody attest anything."
                 elif b > t then
-                    $"FAULTS lets {b} of them lie or stop, which is more than {t}: together they can attest what nobody published."
+                    $"FAULTS lets {b} of them be Byzantine or crash, which is more than {t}: together they can attest what nobody published."
                 else
-                    $"That takes 3 * {t} + 1 = {3L * t + 1L} members: with {n}, of whom {b} may lie, they attest a statement to one auditor and deny it to another."
+                    $"That takes 3 * {t} + 1 = {3L * t + 1L} members: with {n}, of whom {b} may be Byzantine, they attest a statement to one auditor and deny it to another."
 
         Some [ who; failing ]
     | _ -> None
@@ -168,7 +168,7 @@ let private threshold
         + setName ctx.Program role
         + " that attest under "
         + u.Text
-        + " at most the threshold lie, and they are at least three times the threshold and one"
+        + " at most the threshold are Byzantine, and they are at least three times the threshold and one"
 
     let part = join [ under (lineGuard line) True; negated (neg holds) ]
 
@@ -202,11 +202,11 @@ let private threshold
                 let allowed () =
                     [
                         u.Text
-                        + " is sound only where COUNT("
+                        + " is sound only if COUNT("
                         + set
-                        + ") >= 3 * t + 1 and no more than t of them lie."
+                        + ") >= 3 * t + 1 and no more than t of them are Byzantine."
                         "The program's ASSUME and FAULTS allow a cluster in which that is not so."
-                        "In such a cluster the liars among "
+                        "In such a cluster the Byzantine nodes among "
                         + set
                         + " attest a statement to one auditor and deny it to another."
                     ]
@@ -239,7 +239,7 @@ let trust (ctx: Context) (site: Site) : Obligation list =
                         Code.Trust
                         line
                         u
-                        (party + ", on which " + u.Text + " relies, never lies")
+                        (party + ", on which " + u.Text + " relies, is never Byzantine")
                         false
                         convinced
                         matches
@@ -251,7 +251,7 @@ let trust (ctx: Context) (site: Site) : Obligation list =
                                 Steps =
                                     [
                                         party
-                                        + " may be corrupt: FAULTS lets it lie, and [Principals] does not declare it TRUSTED."
+                                        + " may be corrupt: FAULTS lets it be Byzantine, and [Principals] does not declare it TRUSTED."
                                         |> note
                                         party
                                         + " attests "
@@ -277,7 +277,7 @@ let trust (ctx: Context) (site: Site) : Obligation list =
                                         + issuer
                                         + " is held to what "
                                         + party
-                                        + " made up."
+                                        + " forged."
                                         |> note
                                     ]
                                 Mend =

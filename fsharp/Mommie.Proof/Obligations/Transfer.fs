@@ -280,7 +280,7 @@ let private byParty
                                 [
                                     verifier + " accepts the statement as auditable (line `" + line.Text + "`)."
                                     plain z
-                                    + " has not attested it and owes "
+                                    + " has not attested it and promises "
                                     + auditor
                                     + " nothing, or cannot say it so that "
                                     + auditor

@@ -106,7 +106,7 @@ type private NativeSession(body: string, limit: uint32) =
             solver.FromString body
             None
         with :? Z3Exception as e ->
-            Some("the solver rejects the text: " + e.Message.Trim())
+            Some("the solver rejects the query: " + e.Message.Trim())
 
     let literal (guard: string) =
         match constants.TryGetValue guard with

@@ -108,7 +108,7 @@ internal sealed class RunArguments
             foreach (var other in new Option[] { requests, seconds, call, calls })
             {
                 if (result.GetResult(other) is { Implicit: false })
-                    result.AddError($"{other.Name} does not go with --shell, where a person calls");
+                    result.AddError($"{other.Name} does not go with --shell, which takes calls from the user");
             }
         });
     }

@@ -42,7 +42,7 @@ internal static class ProgramLoader
             var loaded = LoadedProgram.Load(application, true);
             return hash is null || loaded.Program.Hash == hash
                 ? loaded
-                : throw new SettingException($"it was made of another text of {loaded.Program.Name}");
+                : throw new SettingException($"it was generated from another version of {loaded.Program.Name}");
         }
         catch (SettingException e)
         {

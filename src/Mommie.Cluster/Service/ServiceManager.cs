@@ -50,7 +50,7 @@ internal sealed class ServiceManager(ServiceEnvironment environment, string? rea
         }
         catch (SocketException e)
         {
-            environment.Error.WriteLine($"warning: the service manager cannot be told {state}: {e.Message}");
+            environment.Error.WriteLine($"warning: {state} cannot be reported to the service manager: {e.Message}");
         }
     }
 }

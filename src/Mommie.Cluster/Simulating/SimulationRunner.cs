@@ -221,7 +221,7 @@ internal sealed class SimulationRunner(RunContext context)
             "MOM6020",
             Severity.Warning,
             SourceSpan.WholeFile(source.Path),
-            $"INVARIANT {name} is not looked at: it has no C#",
+            $"INVARIANT {name} is not checked: it has no C#",
             "Check it with `mommie verify`."
         );
 
@@ -232,7 +232,7 @@ internal sealed class SimulationRunner(RunContext context)
         var where = $"step {failure.Step} of the run with seed {failure.Seed}";
         var (code, joint, mend) = failure.Violation.Kind switch
         {
-            "deployment" => ("MOM6022", ":", ". `mommie verify` says which line is to blame, and what would mend it."),
+            "deployment" => ("MOM6022", ":", ". `mommie verify` says which line is to blame, and how to fix it."),
             "duty" => ("MOM6023", ":", ". The runtime is to blame: report it with program, deployment and seed."),
             _ => ("MOM6021", " in", "; --trace FILE writes a short form of it."),
         };

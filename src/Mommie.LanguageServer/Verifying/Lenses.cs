@@ -59,7 +59,7 @@ internal sealed class Lenses(
 
         var words = asked.Arguments?.Select(a => a.ToString()).ToList() ?? [];
         if (!Commands.Contains(asked.Command) || words.Count == 0 || workspace.Find(words[0]) is not { } document)
-            throw new LocalRpcException($"'{asked.Command}' needs an open text") { ErrorCode = -32602 };
+            throw new LocalRpcException($"'{asked.Command}' needs an open document") { ErrorCode = -32602 };
         return asked.Command switch
         {
             Check when words.Count > 1 => await CheckAsync(document, words[1], cancel).ConfigureAwait(false),

@@ -49,7 +49,7 @@ internal abstract class ServiceProtocol
         All.FirstOrDefault(protocol => protocol.Program.Hash == plan.ProgramHash)
         ?? throw new SettingException(
             All.Any(protocol => protocol.Program.Name == plan.Program)
-                ? $"this version of Mommie.Replication was generated from another text of {plan.Program}"
+                ? $"this version of Mommie.Replication was generated from another version of {plan.Program}"
                 : $"Mommie.Replication runs {string.Join(" and ", All.Select(p => p.Program.Name).Distinct())}, not {plan.Program}"
         );
 

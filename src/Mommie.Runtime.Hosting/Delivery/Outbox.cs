@@ -194,9 +194,9 @@ internal sealed class Outbox(
             Link is not null
             && now - lastProgress < limits.GiveUpTime
             && (isCatchingUp || OwedBytes / BurstFactor <= limits.OwedBytes);
-        return OwedBytes > limits.OwedBytes && !isDraining ? $"is owed {OwedBytes >> 20} MiB"
+        return OwedBytes > limits.OwedBytes && !isDraining ? $"has {OwedBytes >> 20} MiB pending"
             : Stranded is { } since && now - since >= limits.GiveUpTime
-                ? $"is owed {Owed} statements and had no connection for {limits.GiveUpTime.TotalSeconds:0.#} s"
+                ? $"has {Owed} statements pending and had no connection for {limits.GiveUpTime.TotalSeconds:0.#} s"
             : null;
     }
 

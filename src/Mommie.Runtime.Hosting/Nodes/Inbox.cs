@@ -317,7 +317,7 @@ internal sealed class Inbox(
             Intake.OverBudget => Refuse(
                 peer,
                 Refusal.NoRoom,
-                $"there is no room for more of {statement.Issuer}",
+                $"the quota of {statement.Issuer} is full",
                 ++counters.RefusedForRoom
             ),
             _ => null,

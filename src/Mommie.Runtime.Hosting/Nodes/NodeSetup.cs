@@ -174,12 +174,12 @@ public sealed record NodeSetup
         var principal = Plan.Principals.FirstOrDefault(p => p.Name == Self.Name);
         return Plan.Format != 1 ? $"the plan has format {Plan.Format}, and this runtime reads format 1"
             : Plan.ProgramHash != Program.Hash
-                ? $"the plan is for another text of {Plan.Program} than the generated code"
+                ? $"the plan is for another version of {Plan.Program} than the generated code"
             : !Program.EvaluatesUntil && Plan.Dissemination?.Any(line => line.Until) == true
                 ? $"{Plan.Deployment} ends delivery at UNTIL, which this generated code cannot: run `mommie generate` again"
             : principal is null ? $"{Self} is no principal of {Plan.Deployment}"
             : Plan.Verdict != "proved" && !AllowUnproved
-                ? $"{Plan.Deployment} is {Plan.Verdict}, and only proved deployments run unless told otherwise"
+                ? $"{Plan.Deployment} is {Plan.Verdict}, and only proved deployments run unless AllowUnproved is set"
             : null;
     }
 

@@ -8,7 +8,7 @@ internal static partial class HostLog
     [LoggerMessage(1, LogLevel.Information, "{Node} runs {Program} under {Deployment}")]
     public static partial void Started(ILogger logger, Principal node, string program, string deployment);
 
-    [LoggerMessage(2, LogLevel.Warning, "{Deployment} is {Verdict}, not proved: {Node} runs it because it was told to")]
+    [LoggerMessage(2, LogLevel.Warning, "{Deployment} is {Verdict}, not proved: {Node} runs it because unproved deployments are allowed")]
     public static partial void Unproved(ILogger logger, string deployment, string verdict, Principal node);
 
     [LoggerMessage(3, LogLevel.Critical, "{Node} has stopped: {Reason}")]
@@ -35,10 +35,10 @@ internal static partial class HostLog
         long count
     );
 
-    [LoggerMessage(9, LogLevel.Warning, "{Peer} has refused a statement of {Node}: it is not sent again")]
+    [LoggerMessage(9, LogLevel.Warning, "{Peer} has refused a statement of {Node}: it is not retransmitted")]
     public static partial void RefusedThere(ILogger logger, Principal node, Principal peer);
 
-    [LoggerMessage(10, LogLevel.Error, "{Node} gives up {Peer}, which {Reason}")]
+    [LoggerMessage(10, LogLevel.Error, "{Node} stops waiting for {Peer}, which {Reason}")]
     public static partial void GivenUp(ILogger logger, Principal node, Principal peer, string reason);
 
     [LoggerMessage(
@@ -61,13 +61,13 @@ internal static partial class HostLog
     [LoggerMessage(14, LogLevel.Error, "A fault at {Node} while it dealt with a connection")]
     public static partial void Fault(ILogger logger, Principal node, Exception cause);
 
-    [LoggerMessage(15, LogLevel.Information, "{Node} goes on where its log of {Bytes} bytes ends")]
+    [LoggerMessage(15, LogLevel.Information, "{Node} recovered from its write-ahead log of {Bytes} bytes")]
     public static partial void Recalled(ILogger logger, Principal node, long bytes);
 
     [LoggerMessage(16, LogLevel.Error, "{Node} does not take a call of {Input}: {Reason}")]
     public static partial void CallRefused(ILogger logger, Principal node, string input, string reason);
 
-    [LoggerMessage(17, LogLevel.Error, "{Node} goes on without its trace, which cannot be written: {Reason}")]
+    [LoggerMessage(17, LogLevel.Error, "{Node} continues without its trace, which cannot be written: {Reason}")]
     public static partial void TraceEnded(ILogger logger, Principal node, string reason);
 
     [LoggerMessage(

@@ -22,7 +22,7 @@ public static class AssertionServices
     {
         services
             .AddOptions<AssertionOptions>()
-            .Validate(o => o.Rate is >= 0 and <= 1, $"{nameof(AssertionOptions.Rate)} lies between 0 and 1");
+            .Validate(o => o.Rate is >= 0 and <= 1, $"{nameof(AssertionOptions.Rate)} must be between 0 and 1");
         if (configure is not null)
         {
             services.Configure(configure);

@@ -25,7 +25,7 @@ internal static class LogDamage
             if (found >= 0)
             {
                 throw new LogException(
-                    $"{storage.Name} is damaged between byte {end} and byte {at + found}, where more follows: {Mend}"
+                    $"{storage.Name} is damaged between byte {end} and byte {at + found}, and valid entries follow: {Mend}"
                 );
             }
         }

@@ -164,8 +164,8 @@ public sealed partial class StatementLog : IStatementLog
                 isOver = true;
                 Undo();
                 throw new LogException(
-                    $"{name} cannot be written: {e.Message}. Nothing was said that is not in it: mend the disk, or make "
-                        + "room on it, and start again",
+                    $"{name} cannot be written: {e.Message}. Nothing was sent that is not in it: repair the disk, or free "
+                        + "space on it, and restart",
                     e
                 );
             }

@@ -90,7 +90,7 @@ public static class PlanCheck
                     || liars >= use.Group.Count
                 )
                 {
-                    return $"the line `{line.Text}` does not say who attests by {use.Name}, and how many of them may lie";
+                    return $"the line `{line.Text}` does not say who attests by {use.Name}, and how many of them may be Byzantine";
                 }
 
                 continue;

@@ -10,7 +10,7 @@ namespace Mommie.Runtime.Modules.Tokens;
 internal sealed class Opener(NotaryParts parts) : IDisposable
 {
     /// <summary>The one refusal that a retransmission can overcome.</summary>
-    public const string EvidenceQuotaFull = "there is no room for more evidence of its issuer";
+    public const string EvidenceQuotaFull = "the evidence quota of its issuer is full";
 
     private const string Malformed = "it is no message";
     private const string Unanswered = "nobody answers for what it cites";

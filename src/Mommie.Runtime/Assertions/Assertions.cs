@@ -170,7 +170,7 @@ public sealed class Assertions
     {
         if (!(rate >= 0 && rate <= 1))
         {
-            throw new ArgumentOutOfRangeException(nameof(rate), rate, "a rate lies between 0 and 1");
+            throw new ArgumentOutOfRangeException(nameof(rate), rate, "a rate must be between 0 and 1");
         }
     }
 

@@ -59,6 +59,6 @@ public sealed record Difference(DifferenceKind Kind, string Subject, string Expe
             DifferenceKind.ExternCall => $"call of {Subject}",
             DifferenceKind.Assert => "ASSERT is false",
             DifferenceKind.NotEnabled => "the transition is not enabled",
-            _ => "the body spec has no value",
+            _ => "the body spec is undefined",
         };
 }

@@ -119,7 +119,7 @@ public static class Integers
     public static long Min(IReadOnlyCollection<long> numbers) =>
         numbers.Count > 0
             ? Extremes.Of(numbers)?.Min ?? numbers.Min()
-            : throw new SpecificationException("MIN({}) has no value");
+            : throw new SpecificationException("MIN({}) is undefined");
 
     /// <summary><c>MAX(S)</c>.</summary>
     /// <param name="numbers">The numbers.</param>
@@ -128,7 +128,7 @@ public static class Integers
     public static long Max(IReadOnlyCollection<long> numbers) =>
         numbers.Count > 0
             ? Extremes.Of(numbers)?.Max ?? numbers.Max()
-            : throw new SpecificationException("MAX({}) has no value");
+            : throw new SpecificationException("MAX({}) is undefined");
 
     /// <summary><c>SUM(s)</c> of a sequence.</summary>
     /// <param name="terms">The numbers.</param>

@@ -24,7 +24,7 @@ public readonly record struct Option<T> : IOption
 
     /// <summary>The value inside, <c>VALUE(o)</c>.</summary>
     /// <exception cref="SpecificationException">There is none.</exception>
-    public T Value => IsSome ? inside! : throw new SpecificationException("VALUE(NIL) has no value");
+    public T Value => IsSome ? inside! : throw new SpecificationException("VALUE(NIL) is undefined");
 
     object? IOption.Boxed => IsSome ? inside : null;
 

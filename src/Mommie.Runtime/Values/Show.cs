@@ -36,7 +36,7 @@ public static class Show
         switch (value)
         {
             case null:
-                text.Append("(no value)");
+                text.Append("(undefined)");
                 break;
             case bool b:
                 text.Append(b ? "TRUE" : "FALSE");

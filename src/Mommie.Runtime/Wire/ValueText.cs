@@ -122,13 +122,13 @@ public ref struct ValueText(ReadOnlySpan<char> text)
         value = default;
         if (!TryTake('"'))
         {
-            return Fail("a text between quotation marks");
+            return Fail("a quoted string");
         }
 
         var length = Rest.IndexOf('"');
         if (length < 0)
         {
-            return Fail("a text with a quotation mark at its end", Position - 1);
+            return Fail("a string with a closing quotation mark", Position - 1);
         }
 
         value = Rest[..length];
@@ -150,7 +150,7 @@ public ref struct ValueText(ReadOnlySpan<char> text)
             return TryReadQuoted(out value);
         }
 
-        if (!TryReadWord("a word or a text between quotation marks", out value))
+        if (!TryReadWord("a word or a quoted string", out value))
         {
             return false;
         }

@@ -174,7 +174,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, PrincipalTable principals
 
         if (!Utf8.IsValid(utf8))
         {
-            return Fail("a text in UTF-8", start);
+            return Fail("a UTF-8 string", start);
         }
 
         value = Encoding.UTF8.GetString(utf8);

@@ -132,7 +132,7 @@ public sealed class WireWriter(PrincipalTable principals)
         if (status != System.Buffers.OperationStatus.Done)
         {
             throw new SpecificationException(
-                "a text with half a character (a surrogate without its partner) has no bytes"
+                "a string with an unpaired surrogate cannot be encoded"
             );
         }
 

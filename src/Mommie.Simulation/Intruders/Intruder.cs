@@ -335,9 +335,9 @@ internal sealed class Intruder : IDisposable
         : null;
 
     private string Means(Forger forger, Seat target, WireStatement statement, bool attests) =>
-        attests ? $"{forger.Liar} lies, and attests to {target.Me} that {statement.Issuer} published it."
+        attests ? $"{forger.Liar} is Byzantine, and attests to {target.Me} that {statement.Issuer} published it."
         : forger.Keys.Count > 0
-            ? $"{forger.Liar} lies, and holds the key with which tokens of {forger.Keys[0]} are made for {statement.Issuer}."
+            ? $"{forger.Liar} is Byzantine, and holds the key with which tokens of {forger.Keys[0]} are made for {statement.Issuer}."
         : $"No channel is declared from {statement.Issuer} to {target.Me}, and nothing else says who speaks.";
 
     private void Send(Forger forger, Seat target, Peer peer, byte[] message)

@@ -70,7 +70,7 @@ public abstract class Judge
     protected TNode At<TNode>(Principal principal)
         where TNode : class =>
         nodes.GetValueOrDefault(principal) as TNode
-        ?? throw new SpecificationException($"{principal} lies, and has no variables");
+        ?? throw new SpecificationException($"{principal} is Byzantine, and has no variables");
 
     /// <summary><c>HONEST(p)</c></summary>
     /// <param name="principal">The principal.</param>

@@ -168,7 +168,7 @@ internal sealed class Watch : INodeWitness
                 "evaluation",
                 invariant.Name,
                 invariant.Line,
-                $"INVARIANT {invariant.Name} has no value: {e.Message}"
+                $"INVARIANT {invariant.Name} is undefined: {e.Message}"
             );
         }
     }

@@ -174,7 +174,7 @@ internal sealed class Shadow
         }
         else if (outputs.IndexOf(text, 0, told) < 0)
         {
-            Broken($"tells its application {text}, which is not the next OUTPUT that its log leads to");
+            Broken($"emits {text}, which is not the next OUTPUT that its log leads to");
         }
     }
 

@@ -117,7 +117,7 @@ internal sealed class Files(Stream standardInput)
         try
         {
             if (File.Exists(path))
-                throw new IOException("it is a file, where a directory is expected");
+                throw new IOException("it is a file, not a directory");
             // No file that somebody has is named so.
             WholeFile.Try(Path.Combine(path, ".mommie"));
         }
@@ -237,7 +237,7 @@ internal sealed class Files(Stream standardInput)
             throw new InputException(
                 "MOM8002",
                 "",
-                "expected the name of a file, found an empty text",
+                "expected the name of a file, found an empty string",
                 "Name the file."
             );
         try
@@ -311,7 +311,7 @@ internal sealed class Files(Stream standardInput)
                 "MOM8003",
                 path,
                 $"expected UTF-8 text, found the byte 0x{bytes[offset]:X2} at offset {offset}, on line {line}",
-                "Save the file as UTF-8: it was saved in an older encoding, such as Windows-1252, or it is no text."
+                "Save the file as UTF-8: it was saved in an older encoding, such as Windows-1252, or it is not a text file."
             );
         }
     }

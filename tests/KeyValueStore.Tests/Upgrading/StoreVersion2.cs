@@ -15,6 +15,8 @@ internal sealed class StoreVersion2 : IStateMachine<Command, Lookup>
     public Lookup Apply(Command command) =>
         store.Apply(version >= 2 && command.Value is { } value ? command with { Value = ToUpper(value) } : command);
 
+    public Lookup Query(Command query) => store.Query(query);
+
     public IReadOnlyList<Page> Snapshot() => store.Snapshot();
 
     public void Restore(IReadOnlyList<Page> pages) => store.Restore(pages);

@@ -108,7 +108,7 @@ public sealed class UsageTests
     [InlineData("--workers takes a whole number, found 'two'", "verify", "x", "--workers", "two")]
     [InlineData("there is no option '--modle'; did you mean --model?", "verify", "x", "--modle")]
     [InlineData("there is no command 'verfy'; did you mean verify?", "verfy")]
-    [InlineData("expected the name of a file, found an empty text", "verify", "")]
+    [InlineData("expected the name of a file, found an empty string", "verify", "")]
     public void Mistakes_are_told_in_the_words_of_the_command_line(string told, params string[] words)
     {
         var outcome = Tool.Run(words);

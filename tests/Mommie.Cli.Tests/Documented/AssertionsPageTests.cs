@@ -41,7 +41,7 @@ public sealed partial class AssertionsPageTests : IDisposable
         Assert.Equal(Block("text"), Run("out/Sums.dll").Output);
         var replayed = Tool.Run("replay", scratch.PathOf("Sums.mommie"), scratch.PathOf("run.trace"));
         Assert.True(replayed.Code == ExitCode.Ok, replayed.Output);
-        Assert.Contains("4 steps of MODEL live, each as the program has it", replayed.Output);
+        Assert.Contains("4 steps of MODEL live, all valid", replayed.Output);
 
         // The page shows the warning, too.
         scratch.Write("Program.cs", program[..program.IndexOf("namespace Sums", StringComparison.Ordinal)]);

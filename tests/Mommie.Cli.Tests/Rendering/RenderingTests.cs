@@ -166,7 +166,7 @@ public sealed class RenderingTests
         var text = Render("text", r => r.Verification(Samples.Whole));
         Assert.Contains("holds in MODEL two", text);
         Assert.Contains("Agreement is violated", text);
-        Assert.Contains("liars use integers 0 .. 1", text);
+        Assert.Contains("Byzantine nodes use integers 0 .. 1", text);
         Assert.Matches(@"never fired \(two\) +Replica.Suspect", text);
         Assert.Contains("10 distinct states were allowed", text);
         Assert.All(

@@ -187,14 +187,14 @@ public sealed class ClusterTests
             {
                 ProgramHash = "other",
             },
-            "the plan is for another text of Echo than the generated code"
+            "the plan is for another version of Echo than the generated code"
         );
         Refused(
             cluster.Plan with
             {
                 Verdict = "refuted",
             },
-            "loopback is refuted, and only proved deployments run unless told otherwise"
+            "loopback is refuted, and only proved deployments run unless AllowUnproved is set"
         );
 
         void Refused(Runtime.Modules.Plans.Plan plan, string reason) =>

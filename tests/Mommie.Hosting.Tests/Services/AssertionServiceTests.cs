@@ -44,7 +44,7 @@ public sealed class AssertionServiceTests
         Assert.Equal(0.25, sampled.GetRequiredService<Assertions>().Rate);
         using var wrong = Services(logger, new() { ["Rate"] = "25" });
         var error = Assert.Throws<OptionsValidationException>(() => wrong.GetRequiredService<Assertions>());
-        Assert.Contains("Rate lies between 0 and 1", error.Message);
+        Assert.Contains("Rate must be between 0 and 1", error.Message);
     }
 
     [Fact]

@@ -23,8 +23,8 @@ public sealed class WireTextTests
         "expected an integer of 64 bits at character 12, found 9223372036854775808,..."
     )]
     [InlineData("Request(c1, +1, a)", "expected an integer of 64 bits at character 12, found +1, a)")]
-    [InlineData("Request(c1, 1, )", "expected a word or a text between quotation marks at character 15, found )")]
-    [InlineData("Request(c1, 1, \"a)", "expected a text with a quotation mark at its end at character 15, found \"a)")]
+    [InlineData("Request(c1, 1, )", "expected a word or a quoted string at character 15, found )")]
+    [InlineData("Request(c1, 1, \"a)", "expected a string with a closing quotation mark at character 15, found \"a)")]
     [InlineData("Request(c1, 1, a", "expected `)` at character 16, found the end")]
     [InlineData("Request(c1, 1, f(a", "expected `)` at character 18, found the end")]
     [InlineData("Request(c1, 1, a) b", "expected the end at character 18, found b")]

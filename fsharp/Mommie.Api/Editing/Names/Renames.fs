@@ -29,7 +29,7 @@ let private errors (r: Reading.Read) =
 let rename (read: Reading.Read) (references: References.Reference[]) line column (name: string) : Renaming =
     match References.at references line column with
     | [] -> refuse "There is no name here that the program declares."
-    | _ when read.Broken -> refuse "The text has syntax errors: names in what cannot be read would be missed."
+    | _ when read.Broken -> refuse "The file has syntax errors: names in what cannot be read would be missed."
     | _ when not (Drafts.isName name) -> refuse $"'{name}' is no name."
     | found ->
         let edits =

@@ -81,7 +81,7 @@ let private bodyClass
                     + ";"
                 )
                 Method(
-                    simple "Runs the hand-written body, and where assertions are on holds it against its body spec.",
+                    simple "Runs the hand-written body, and validates it against its body spec if assertions are on.",
                     withMore ("public void Run(" + assertions + " assertions, " + node + " node")
                     + ")",
                     notNull cx [ "assertions" ]
@@ -94,7 +94,7 @@ let private bodyClass
                     ]
                 )
                 Method(
-                    simple "Holds what existing code was seen to do against the body spec.",
+                    simple "Validates what existing code was seen to do against the body spec.",
                     withMore ("public static void Check(" + assertions + " assertions, " + recorder + " seen")
                     + ")",
                     notNull cx [ "assertions" ]

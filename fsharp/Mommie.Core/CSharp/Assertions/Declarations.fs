@@ -278,7 +278,7 @@ let functions (cx: Context) : CsDeclaration list =
         else
             [
                 Method(
-                    simple "Throws where an ASSUME of the program does not hold of the constants.",
+                    simple "Throws if an ASSUME of the program does not hold of the constants.",
                     "public static void CheckAssumptions(this " + cx.ScopeType + " scope)",
                     (if cx.Visible = "public" then notNull cx [ "scope" ] else []) @ assumptions
                 )

@@ -231,7 +231,7 @@ let private partDeclaration (cx: Context) (record: string, names: string list) =
             simple (
                 "The univalent part of RECORD "
                 + record
-                + ": what the issuers of a quorum agree on where other fields are each issuer's own."
+                + ": what the issuers of a quorum agree on when other fields are each issuer's own."
             )
         Head =
             "public sealed record "

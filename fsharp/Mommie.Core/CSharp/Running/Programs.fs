@@ -34,7 +34,7 @@ let tracedExterns (cx: Context) : CsDeclaration list =
     [
         if not (List.isEmpty cx.Program.Externs) then
             {
-                Doc = simple "Tells a trace what the application answers."
+                Doc = simple "Records the application's answers in a trace."
                 Head =
                     $"internal sealed class {cx.TracedExternsType}({cx.ExternsType} application, {setting} setting)\n"
                     + $"    : global::Mommie.Runtime.Nodes.TracedExterns<{cx.ExternsType}>(application, setting), {cx.ExternsType}"

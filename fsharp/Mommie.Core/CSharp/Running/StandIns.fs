@@ -183,13 +183,13 @@ let declarations (cx: Context) : CsDeclaration list =
     List.map named p.OpaqueTypes
     @ [
         {
-            Doc = simple ("Plays the application of PROGRAM " + p.Name + " where nobody wrote one.")
+            Doc = simple ("Stands in for the application of PROGRAM " + p.Name + " if none is given.")
             Head = "public sealed class " + cx.StandInType + " : " + String.concat ", " faces
             Members =
                 [
                     Plain([], "private " + cx.ConstantsType + " constants = null!;")
                     Method(
-                        simple "Tells the constants, from which results are taken.",
+                        simple "Supplies the constants, from which results are taken.",
                         "public void Use(" + cx.ConstantsType + " deployed)",
                         [ Assign(Word "constants", Word "deployed") ]
                     )

@@ -494,6 +494,6 @@ let warnings (program: Program) (node: Node) (t: Transition) : Diagnostic list =
         Diagnostic.warning
             "MOM5105"
             e.Span
-            $"{Show.expr program e} may have no value after {call} was called, and the node then stops: {why}"
+            $"{Show.expr program e} may be undefined after {call} was called, and the node then stops: {why}"
         |> Diagnostic.withMend
             $"evaluate it first, then call {call}: assign it to a local before the call, or ask before the call whether it has a value")

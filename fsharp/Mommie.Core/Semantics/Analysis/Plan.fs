@@ -437,7 +437,7 @@ let private tooWide (program: Program) byzantine (looked: string list) =
         Diagnostic.error
             "MOM4015"
             r.Span
-            $"{r.Name} has {r.Fields.Length} fields, and the checker takes {Walk.maxFields} at most where liars make records up or quorums ask for them"
+            $"{r.Name} has {r.Fields.Length} fields, and the checker takes {Walk.maxFields} at most if Byzantine nodes forge the record or a quorum matches it"
         |> Diagnostic.withMend $"Put some of the fields into a RECORD of their own, and that into {r.Name}.")
 
 /// The end of a promise is no firing, so it cannot choose the result of an EXTERN.

@@ -93,7 +93,7 @@ let limits (program: Program) (model: Model) byzantine looked (chosen: Extern li
     let ints = showInts model.Ints
 
     [
-        for who, types in [ "liars use", lies; "inputs use", handed; "EXTERNs return", answers ] do
+        for who, types in [ "Byzantine nodes use", lies; "inputs use", handed; "EXTERNs return", answers ] do
             if List.exists (hasInt program) types then
                 {
                     Text = who + " integers " + ints
@@ -101,7 +101,7 @@ let limits (program: Program) (model: Model) byzantine looked (chosen: Extern li
                 }
         if List.exists (hasString program) (lies @ handed @ answers) then
             {
-                Text = "texts are those that the program names"
+                Text = "strings are those that the program names"
                 Widen = "ASSUME \"another\" != \"\";"
             }
         for input in inputs |> List.map _.Name |> List.distinct do
@@ -127,14 +127,14 @@ let bounds (model: Model) byzantine adversarial junk =
     [
         if byzantine then
             for o in junk do
-                yield "liars use 1 junk " + o + " beside those that EXTERNs returned"
+                yield "Byzantine nodes use 1 junk " + o + " beside those that EXTERNs returned"
 
             for l in model.Lies do
-                yield "LIES restricts what liars say about " + l.Record
+                yield "LIES restricts what Byzantine nodes say about " + l.Record
         if model.ExternFree then
             yield "EXTERN FREE: results of EXTERNs are only taken to be all different, never equal by chance"
         else if adversarial then
-            yield "each EXTERN with an opaque result is checked free and with two values"
+            yield "the results of each opaque EXTERN are tried as all distinct, and as possibly equal"
         if model.Faulty.IsSome then
             yield "FAULTY fixes who is faulty"
     ]

@@ -147,5 +147,5 @@ let whole (p: P<'a>) : P<'a option> =
         if s.IsEndOfStream then
             Reply(())
         else
-            wanted "the end of the text")
+            wanted "the end of the input")
     |>> Some

@@ -213,7 +213,7 @@ let entries: CatalogueEntry list =
             "no run matches a SCENARIO"
             "The report shows the longest prefix that some run matches, and why the next step is impossible there. \
              It is a warning, and the verdict undecided, if the search of a gap stopped early."
-            "SCENARIO s IN m { r1.Lead; }   where Lead needs votes"
+            "SCENARIO s IN m { r1.Lead; }   when Lead needs votes"
             "model-checking.md, Scenarios"
         entry
             "MOM4030"

@@ -160,7 +160,7 @@ let entries: CatalogueEntry list =
             "unused line"
             "No published statement matches this [Authentication] or [Non-repudiation] line. Remove it or correct its \
              selectors."
-            "C -> C : HMAC-SHA256; where clients publish to replicas alone"
+            "C -> C : HMAC-SHA256; when clients publish to replicas alone"
             "deployment.md, Selectors"
         entry
             "MOM3026"
@@ -174,7 +174,7 @@ let entries: CatalogueEntry list =
             "statement reaches only its issuer"
             "With these constants and conditions, the PUBLISH has no other verifier or auditor, so there is nothing \
              to prove. Check that this is intended."
-            "PUBLISH [ME, PRIMARY, NOONE] where only PRIMARY publishes"
+            "PUBLISH [ME, PRIMARY, NOONE] when only PRIMARY publishes"
             "obligations.md, Premises"
         entry
             "MOM3028"
@@ -189,7 +189,7 @@ let entries: CatalogueEntry list =
             "No PUBLISH that this [Dissemination] line matches has an UNTIL, or nodes cannot evaluate it. They test \
              each statement once, so the UNTIL must not call an EXTERN READS, or use KNOWN so that further statements \
              could falsify it. Such statements are delivered to every verifier."
-            "Reply: R -> C : UNTIL; where the PUBLISH of Reply has no UNTIL"
+            "Reply: R -> C : UNTIL; when the PUBLISH of Reply has no UNTIL"
             "deployment.md, Ending delivery at UNTIL"
         entry
             "MOM3030"
@@ -204,7 +204,7 @@ let entries: CatalogueEntry list =
             "The line stops serving verifiers once the publisher's UNTIL holds. One that has missed a statement may be \
              unable to take part in later calls, which then stall when another verifier fails. A MODEL with a single \
              call cannot show that."
-            "C -> R : UNTIL; where every MODEL that checks a PROPERTY has one client and INPUT submit AT MOST 1"
+            "C -> R : UNTIL; when every MODEL that checks a PROPERTY has one client and INPUT submit AT MOST 1"
             "deployment.md, Ending delivery at UNTIL"
         entry
             "MOM3032"

@@ -67,7 +67,7 @@ let entries: CatalogueEntry list =
         entry
             "MOM2701"
             "proof of another program"
-            "A proof file lies beside its program, has the same base name, and begins with that program's name."
+            "A proof file is beside its program, has the same base name, and begins with that program's name."
             "PROOF OF RaftService"
             "proof-files.md"
         entry

@@ -27,7 +27,7 @@ let private lexis =
             "PROGRAM P /* all of it"
             "MOM1004",
             "integer literal too large",
-            "Integers are mathematically unbounded, but a literal cannot exceed 9223372036854775807.",
+            "Integers have 64 bits, so a literal cannot exceed 9223372036854775807.",
             "PROGRAM P\nASSUME f < 99999999999999999999;"
             "MOM1005",
             "soft line break in a doc comment",
@@ -93,7 +93,7 @@ let private names =
 
 let private operators =
     section
-        "language.md, Transitions"
+        "language.md, Expressions"
         [
             "MOM1030",
             "`=` instead of `==`",
@@ -119,6 +119,10 @@ let private operators =
             "operator from another language",
             "This is TLA+, Quint or C syntax. The message gives MOMMIE's operator, and parsing continues with that.",
             "PROGRAM P\nASSUME f > 0 /\\ f < 4;"
+        ]
+    @ section
+        "language.md, Lexis"
+        [
             "MOM1036",
             "comment or definition from another language",
             "Comments start with `//`. Use `=` in LET, FUNCTION, MODEL and record literals, and `:` before the \

@@ -178,13 +178,13 @@ let entries: CatalogueEntry list =
             "MOM8110"
             "solvers disagree"
             "A second solver gave the opposite answer. Do not rely on the proof, and please report it."
-            "z3 says unsat where cvc5 says sat"
+            "z3 says unsat, and cvc5 says sat"
             "commands.md, gate"
         entry
             "MOM8111"
             "second solver did not confirm"
             "The second solver timed out or answered unknown, which neither confirms nor contradicts the proof."
-            "cvc5 says unknown where z3 says unsat"
+            "cvc5 says unknown, and z3 says unsat"
             "commands.md, gate"
         entry
             "MOM8112"

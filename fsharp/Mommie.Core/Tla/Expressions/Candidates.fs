@@ -318,7 +318,7 @@ let private operator (e: Emission) (p: Pattern) (body: Expr) : Expr =
             { define name parameters body with
                 Comments =
                     [
-                        $"The {p.Record} records that this pattern has to try; a liar's are built field by field."
+                        $"The {p.Record} records that this pattern has to try; a Byzantine node's are built field by field."
                     ]
                 Source = Some $"{e.File}:{p.Span.StartLine}"
             }

@@ -312,7 +312,7 @@ let specification (e: Emission) (variables: StateVariable list) : Unit list =
     @ [ Heading [ "The system." ]; Unit.Define nextStep ]
     @ (timelyNext |> List.map Unit.Define)
     @ section
-        "Fairness: what is owed does not stay owed for ever. What is owed of a step is a set that changes when the step is done."
+        "Fairness: no step stays pending for ever. The pending instances of a step are a set that changes when the step is taken."
         (List.choose (fun (step: Live.Step) -> step.Owed) owed @ fair
          |> List.map Unit.Define)
     @ [ Unit.Define(define "Spec" [] (And spec)) ]

@@ -114,7 +114,7 @@ let private known (e: Emission) (node: Plan.NodePlan) (self: Expr) (record: stri
 /// What a node owes of a transition: the instances enabled with what is sure in place of what is held. None where nobody has to fire it.
 /// `idle`: of a periodic transition, the predicate of the instances that are not owed because they can fire without effect.
 let owed (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) (idle: Definition option) : Definition option =
-    due e node plan idle (known e node) (fun name -> owedName e name, $"The instances of {name} that self owes.")
+    due e node plan idle (known e node) (fun name -> owedName e name, $"The instances of {name} that are pending at self.")
 
 /// What a node will owe of a transition once its promised statements have arrived.
 let work (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) : Definition option =
@@ -123,7 +123,7 @@ let work (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) : Defin
 
     due e node plan None arrived (fun name ->
         e.Names.Global("work " + name, "Work_" + name),
-        $"The instances of {name} that self owes once what is promised has arrived.")
+        $"The instances of {name} that are pending at self once what is promised has arrived.")
 
 /// Statements that arrive: a step for each record type whose statements do so in steps of their own.
 let arrivals (e: Emission) (all: string list) (node: Plan.NodePlan) : Step list =

@@ -59,7 +59,7 @@ let private stateConstraint (e: Emission) (plan: Plan.Plan) : Definition list =
                 { define boundName [] (If(conj bounds, Bool true, negate (Apply("PrintT", [ String boundCuts ])))) with
                     Comments =
                         [
-                            "BOUND. Where it cuts, TLC says so, and finding no error does not mean that the property holds."
+                            "BOUND. If it cuts, TLC says so, and finding no error does not mean that the property holds."
                         ]
                 }
             ]
@@ -79,7 +79,7 @@ let private temporalProperty (e: Emission) (plan: Plan.Plan) : Definition option
             { define own [] (Infix("\\/", Name name, Prefix("<>", Infix("#", Name "vars", Name "vars")))) with
                 Comments =
                     [
-                        $"{name}. The other part is false; with it TLC searches whole runs, where it would end at a part of one."
+                        $"{name}. The other part is false; with it TLC searches whole runs, instead of stopping at a part of one."
                     ]
             }
         else

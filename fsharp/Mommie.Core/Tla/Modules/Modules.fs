@@ -197,7 +197,7 @@ let private operatorSections
 
     section "Values." (operators @ values)
     @ section "Principals and faults." who
-    @ section "What inputs and liars range over." said
+    @ section "What inputs and Byzantine nodes range over." said
     @ section "What is available, and what is held." (pool @ candidates)
     @ section "The application." ((externs |> List.map Unit.Define) @ answered)
 

@@ -210,7 +210,7 @@ let definition (e: Emission) (l: Letters) (key: string) (words: string array) : 
                  honestOnes)
         |> commented
             [
-                $"The {record} statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for."
+                $"The {record} statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for."
             ]
     | "offered" ->
         let role = words[1]
@@ -264,6 +264,6 @@ let definition (e: Emission) (l: Letters) (key: string) (words: string array) : 
         define name [ n ] (List.fold union honestOnes lies)
         |> commented
             [
-                $"The {record} statements that can come to n, a liar's in the forms that n asks for."
+                $"The {record} statements that can come to n, a Byzantine node's in the forms that n asks for."
             ]
     | _ -> None

@@ -27,7 +27,7 @@ let private ranges (e: Emission) (l: Letters) (key: string) (words: string array
         |> commented (
             if whose = Liars && around.IsEmpty then
                 [
-                    $"What a liar can say about {record}: the universe of the MODEL, and what it saw."
+                    $"What a Byzantine node can say about {record}: the universe of the MODEL, and what it saw."
                 ]
             else
                 []
@@ -35,7 +35,7 @@ let private ranges (e: Emission) (l: Letters) (key: string) (words: string array
     | "candidates" -> Some e.Candidates[int words[1]]
     | "values" ->
         opaqueDefinition e words[1] name
-        |> commented [ $"The values of {words[1]} that a liar can name." ]
+        |> commented [ $"The values of {words[1]} that a Byzantine node can name." ]
     | "answered" ->
         let f = words[1]
         let given = e.Names.Fresh "given"
@@ -98,7 +98,7 @@ let demandedConstants (e: Emission) =
                 }
 
         match words[0] with
-        | "ints" -> constant "the integers of inputs and liars"
+        | "ints" -> constant "the integers of inputs and Byzantine nodes"
         | "junk" -> constant $"a {words[1]} that nothing returned"
         | "first"
         | "second" -> constant $"a value of {words[1]} in the adversarial interpretation"

@@ -78,6 +78,6 @@ let definition (e: Emission) (l: Letters) (words: string array) : Definition opt
             ))
         |> commented
             [
-                "Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it."
+                "Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it."
             ]
     | _ -> None

@@ -66,7 +66,7 @@ let private heading (e: Emission) (role: string) (t: Transition) (form: Form) : 
     | Form.Timely ->
         e.Names.Global("timely " + role + "." + t.Name, "Timely_" + plain),
         [
-            $"{plain}, where nothing that is promised and has not arrived would have prevented it."
+            $"{plain}, if nothing that is promised and has not arrived would have prevented it."
         ]
     | Form.Idle ->
         e.Names.Global("idle " + role + "." + t.Name, "Idle_" + plain),

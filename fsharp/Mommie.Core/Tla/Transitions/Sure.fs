@@ -152,7 +152,7 @@ let definition (e: Emission) (l: Letters) (words: string array) : Definition opt
             ))
         |> commented
             [
-                "What stays retired when S is published: if its issuer had retired it, it is sent to everyone again."
+                "What stays retired when S is published: if its issuer had retired it, it is retransmitted to everyone."
             ]
     | "promised" ->
         let record = words[1]

@@ -168,7 +168,7 @@ let builtin
                 wrong span
         | S.Builtin.Honest
         | S.Builtin.Correct ->
-            denied ctx "MOM2203" span name scope.Global "No node can tell who is faulty: ask for a quorum."
+            denied ctx "MOM2203" span name scope.Global "No node knows who is faulty: ask for a quorum."
             let p = infer scope None args.Head
 
             match p.Type with

@@ -49,7 +49,7 @@ let private mend parents (want: Type) (found: Type) =
     match want, found with
     | TSet t, f when isSubtype parents f t -> "Put it in braces: {...} is the set of it alone."
     | TOption t, f when isSubtype parents f t -> "Wrap it: SOME(...)."
-    | w, TOption t when isSubtype parents t w -> "Unwrap it: VALUE(...), where it is known not to be NIL."
+    | w, TOption t when isSubtype parents t w -> "Unwrap it: VALUE(...), if it is known not to be NIL."
     | TRole _, TPrincipal -> "Take it from the set of the role: a PRINCIPAL may be of any role."
     | TSeq _, TSet t when isPrincipal t -> "ORDER(S) is the sequence of a role set."
     | TSet TInt, TInt -> "Write a .. b for the integers from a to b."

@@ -269,7 +269,7 @@ let fieldOf (ctx: Context) (scope: Scope) span (target: M.Expr) (x: S.Name) : M.
     | t ->
         let mend =
             match t with
-            | TOption _ -> "Write VALUE(...) around it, where it is known not to be NIL."
+            | TOption _ -> "Write VALUE(...) around it, if it is known not to be NIL."
             | TTuple _ -> "The members of a tuple are .1, .2, ..."
             | TMap _ -> "Write m[k] for the value of a key."
             | TSet _ -> "Range over its members: { x.f | x IN S }."

@@ -27,7 +27,7 @@ let bound (ctx: Context) (names: Map<string, Atom * Span>) (e: S.Expr) : (string
             Me = Allowed
             Variables = Allowed
             Ghosts = Allowed
-            NodeFunctions = Denied "a FUNCTION of a NODE may look at the node's pool, and BOUND reads variables only"
+            NodeFunctions = Denied "a FUNCTION of a NODE may read the node's pool, and BOUND reads variables only"
             Known = Denied "BOUND reads variables only"
             Atoms = names
         }

@@ -143,7 +143,7 @@ let private notFound (program: Program) (sizes: Map<string, int>) (roles: string
     match all with
     | [] ->
         Diagnostic.error "MOM6003" span ("the program assumes " + assumed + ", which the constants make false")
-        |> Diagnostic.withMend "Mend [Constants]."
+        |> Diagnostic.withMend "Fix [Constants]."
     | _ ->
         let where =
             if asked.IsEmpty then
@@ -164,7 +164,7 @@ let private notFound (program: Program) (sizes: Map<string, int>) (roles: string
         |> Diagnostic.withMend (
             "Say how many there are, as in --members "
             + (all |> List.map (fun r -> r.Set + "=4") |> String.concat ",")
-            + ", or mend [Constants]."
+            + ", or fix [Constants]."
         )
 
 /// Finds who is there. `sizes` are the numbers of members that were asked for, by role type name.

@@ -48,7 +48,7 @@ let broken (program: Program) (bindings: Binding list) (evaluator: Evaluator) : 
         match evaluator.Worth Set.empty None e with
         | Worth.Truth false -> Some(contradiction program e (uses program bindings e) "is false")
         | Worth.Undefined message ->
-            Some(contradiction program e (uses program bindings e) ("has no value (" + message + ")"))
+            Some(contradiction program e (uses program bindings e) ("is undefined (" + message + ")"))
         | Worth.Truth true
         | Worth.Integer _
         | Worth.Other
@@ -141,7 +141,7 @@ let sizes (program: Program) (atoms: Atom list) (bindings: Binding list) (evalua
                  + string count
                  + (if count = 1L then " is named" else " are named"))
             |> Diagnostic.withRelated s.Because.Span "the ASSUME that says how many there are"
-            |> Diagnostic.withMend "Name no more principals than there are, or mend the constants."
+            |> Diagnostic.withMend "Name no more principals than there are, or fix the constants."
             |> Some
         elif count > 0L && count < s.Count then
             Diagnostic.info

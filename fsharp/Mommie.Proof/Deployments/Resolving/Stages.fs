@@ -141,7 +141,7 @@ let private relay (scope: Scope) (program: Program) sites (l: Line) (stageName: 
                         e.Span
                         ("`"
                          + exprText e
-                         + "` may have no value: then the issuer goes on to the next stage at once")
+                         + "` may be undefined: then the issuer goes on to the next stage at once")
                     |> scope.Report
 
                 Some(Computed computed)

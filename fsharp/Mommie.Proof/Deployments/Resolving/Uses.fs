@@ -104,7 +104,7 @@ let internal arguments (scope: Scope) (m: Mechanism) (args: MechanismArgument li
                             n.Span,
                             "`"
                             + n.Text
-                            + "` has no keyed mode: with a key in front of the text, whoever sees one token can make that of a longer text",
+                            + "` has no keyed mode: with the key as a prefix, whoever sees one token can forge that of a longer message",
                             "Name one of " + quoted takesKey + ", or write `HMAC(" + n.Text + ")`."
                         )
 

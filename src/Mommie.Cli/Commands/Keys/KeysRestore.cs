@@ -86,7 +86,7 @@ internal sealed record KeysRestore(string File, string Hash, BackupHeader Header
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
-                var fix = $"Remove {directory}, make room for a copy per replica, and run the command again.";
+                var fix = $"Remove {directory}, free disk space for a copy per replica, and run the command again.";
                 throw new InputException("MOM8004", copy, $"the backup cannot be copied: {e.Message}", fix);
             }
         }

@@ -63,7 +63,7 @@ internal static class VerifyCommand
         var checkpoint = new Option<string?>("--checkpoint")
         {
             Description =
-                "Save the search to this file every minute and if it ends undecided (requires exactly one --model)",
+                "Save the search to this file every minute and if it ends undecided, but not at --max-states (requires exactly one --model)",
             HelpName = "FILE",
         };
         var resume = new Option<string?>("--resume")

@@ -31,13 +31,13 @@ internal static class ReplayCommand
                     {
                         var told =
                             report.Nodes.Count > 0
-                                ? $"; it tells of {Words.List(report.Nodes)}, and what others say was believed"
+                                ? $"; covers {Words.List(report.Nodes)}, and trusts the statements of other nodes"
                                 : "";
                         var steps = Words.Count(report.Steps, "step");
                         var what = traces is [var one]
                             ? $"{one.Path}: {steps} of MODEL {report.Model}"
                             : $"{traces.Count} traces merged: {steps}";
-                        renderer.Line($"{what}, each as the program has it{told}");
+                        renderer.Line($"{what}, all valid{told}");
                     }
 
                     return code;

@@ -110,7 +110,7 @@ internal sealed record NextDeployment(
             : throw new InputException(
                 "MOM8001",
                 "",
-                $"the service runs the deployment {current.Deployment}, which is not the default one, and its first epoch does not record the text",
+                $"the service runs the deployment {current.Deployment}, which is not the default one, and its first epoch does not record its source",
                 "Pass it with --deployment. Later reconfigurations remember it."
             );
     }

@@ -117,8 +117,8 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
         );
         yield return new(
             "walks",
-            $"{Words.Number(s.Ended)} to where nothing changes any more, "
-                + $"{Words.Number(s.OutsideBound)} to where everything leads out of BOUND, "
+            $"{Words.Number(s.Ended)} ended in a final state, "
+                + $"{Words.Number(s.OutsideBound)} left BOUND, "
                 + $"{Words.Number(s.CutShort)} cut short at the depth"
         );
         if (s.Found > m.Violated?.TraceLength)

@@ -65,8 +65,8 @@ internal static class TracePage
         var liars = trace.Lanes.Where(l => l.Liar).Select(l => l.Name).ToList();
         var who =
             liars.Count == 0
-                ? "nobody lies"
-                : $"<span class=\"liar\">{Page.Escape(Words.List(liars))} {(liars.Count == 1 ? "lies" : "lie")}</span>";
+                ? "no Byzantine nodes"
+                : $"<span class=\"liar\">{Page.Escape(Words.List(liars))} {(liars.Count == 1 ? "is" : "are")} Byzantine</span>";
         var line = v.Property.Length > 0 && v.Span.StartLine > 0 ? $", line {v.Span.StartLine}" : "";
         return $"{who}; MODEL {Page.Escape(trace.Model)} of {Page.Escape(trace.ProgramName)}, {Page.Escape(trace.ProgramFile)}{line}";
     }

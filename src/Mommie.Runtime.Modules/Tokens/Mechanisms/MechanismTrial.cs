@@ -114,7 +114,7 @@ public static class MechanismTrial
             var citing = trial.Seal(Verifier, Statement(Verifier, Auditor, Auditors.NoOne, 0, 4), Auditor, shown);
             var convinces = trial.Convinces(Auditor, citing, shown);
             Expect(convinces || use.Keys == PlanKeys.Pair, "a verifier cannot show what it has accepted");
-            Expect(!convinces || use.Keys != PlanKeys.Pair, "a code for one verifier convinces an auditor");
+            Expect(!convinces || use.Keys != PlanKeys.Pair, "a MAC for one verifier convinces an auditor");
         }
     }
 

@@ -93,6 +93,6 @@ public sealed class BenchTests : IDisposable
         );
         Assert.True(row.GetProperty("TlcStopped").GetBoolean());
         Assert.Equal(0, row.GetProperty("Ratio").GetDouble());
-        Assert.Contains("| none: TLC stops where something is wrong |", outcome.Output);
+        Assert.Contains("| none: TLC stops at a violation |", outcome.Output);
     }
 }

@@ -136,11 +136,11 @@ public sealed class OpenTraceTests
         // What is missing is named, and where it belongs.
         var told = File.ReadAllText(run);
         Assert.Contains(
-            "the trace does not tell what half(70) is: write it into 'answers' of a step",
+            "the trace does not record what half(70) is: write it into 'answers' of a step",
             Without("half").Output
         );
         Assert.Contains(
-            "the trace does not tell what next(60) answered: write it into 'answers' of the step",
+            "the trace does not record what next(60) answered: write it into 'answers' of the step",
             Without("next").Output
         );
 

@@ -321,7 +321,7 @@ type Compiler(world: World) =
                             noValue
                                 ErrorKind.UnrecordedResult
                                 span
-                                $"the trace does not tell what {e.Name}({given}) is: write it into 'answers' of a step"
+                                $"the trace does not record what {e.Name}({given}) is: write it into 'answers' of a step"
                     else
                         let universe = universe ()
 
@@ -472,7 +472,7 @@ type Compiler(world: World) =
             | Some n ->
                 let i = n.Node.Variables |> List.findIndex (fun v -> v.Name = name)
                 fun ctx -> ctx.State[ctx.Base + i]
-            | None -> fun _ -> noValue ErrorKind.Misplaced span (sprintf "%s has no value here" name)
+            | None -> fun _ -> noValue ErrorKind.Misplaced span (sprintf "%s is undefined here" name)
         | NodeVariable(p, role, variable) ->
             let p = compile p
             let table = byNumber[role]
@@ -578,7 +578,7 @@ type Compiler(world: World) =
             fun ctx -> if isTrue (c ctx) then a ctx else b ctx
         | Always _
         | Eventually _
-        | LeadsTo _ -> fun _ -> noValue ErrorKind.Misplaced span "a temporal formula has no value in one state"
+        | LeadsTo _ -> fun _ -> noValue ErrorKind.Misplaced span "a temporal formula is undefined in a single state"
         | Field(a, _, index) ->
             let a = compile a
             fun ctx -> (a ctx).Items[index]

@@ -362,7 +362,7 @@ type private Search
                     [| v |]
                 else
                     [||]
-            | None -> Universe.subsets ("what liars can say about " + name) elements most
+            | None -> Universe.subsets ("what Byzantine nodes can say about " + name) elements most
 
         sets |> Array.filter (admitsAlone i)
 

@@ -203,4 +203,4 @@ let binary (span: Span) (op: BinaryOp) (a: Code) (b: Code) : Code =
                 noValue ErrorKind.RangeTooLarge span "the range has more than a million members"
             else
                 sortedSet (Array.init (int (high - low + 1L)) (fun i -> ofInt (low + int64 i)))
-    | BinaryOp.LeadsTo -> fun _ -> noValue ErrorKind.Misplaced span "a temporal formula has no value in one state"
+    | BinaryOp.LeadsTo -> fun _ -> noValue ErrorKind.Misplaced span "a temporal formula is undefined in a single state"

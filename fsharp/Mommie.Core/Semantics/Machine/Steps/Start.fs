@@ -93,7 +93,7 @@ let private evaluateConstants (world: World) compiler liar =
         else
             failed
             |> List.map (fun ((name, _), (span, message)) ->
-                Diagnostic.error "MOM4003" span (sprintf "the constant %s has no value: %s" name message))
+                Diagnostic.error "MOM4003" span (sprintf "the constant %s is undefined: %s" name message))
 
     if world.Model.Constants.IsEmpty then
         []
@@ -345,7 +345,7 @@ let assumptions (started: Started) : Diagnostic list =
                 Diagnostic.error
                     "MOM4003"
                     span
-                    (sprintf "ASSUME has no value in MODEL %s: %s" world.Model.Name message)
+                    (sprintf "ASSUME is undefined in MODEL %s: %s" world.Model.Name message)
             ))
 
 /// The arguments for which the answers of a PURE EXTERN are chosen.

@@ -197,7 +197,7 @@ let decide (world: World) (deepest: int option) (longest: int option) : unit =
 
         limits.Add
             {
-                Text = $"{names}: at most {n} inside one of the same type, where liars, inputs and EXTERNs say it{why}"
+                Text = $"{names}: at most {n} inside one of the same type in what Byzantine nodes, inputs and EXTERNs supply{why}"
                 Widen = "DEPTH n;"
             }
 
@@ -211,7 +211,7 @@ let decide (world: World) (deepest: int option) (longest: int option) : unit =
 
         limits.Add
             {
-                Text = $"sequences have at most {n} members, where liars, inputs and EXTERNs say them{why}"
+                Text = $"sequences have at most {n} members in what Byzantine nodes, inputs and EXTERNs supply{why}"
                 Widen = "SEQ AT MOST n;"
             }
 

@@ -372,7 +372,7 @@ type Liar(world: World) =
                 fieldsOf world name
                 |> List.mapi (field s opaque (records opaque s) (name :: path) name)
                 |> Array.ofList
-                |> products ("what liars can say about " + name)
+                |> products ("what Byzantine nodes can say about " + name)
                 |> Array.map (record name)
 
             let first =

@@ -117,7 +117,7 @@ let private verifier: P<VerifierSlot> =
                     "MOM1040"
                     (since s start)
                     "expected ME or `_` as the verifier of a pattern, found another expression"
-                |> Diagnostic.withMend "Write `ME` for this node, or `_` where it may be a verifier or an auditor."
+                |> Diagnostic.withMend "Write `ME` for this node, or `_` if it may be a verifier or an auditor."
                 |> s.UserState.Report
 
                 Reply(AnyVerifier(since s start))

@@ -28,7 +28,7 @@ type Report() =
             kept.Add d
         elif kept.Count = maxDiagnostics then
             Diagnostic.error "MOM1016" d.Span $"more than {maxDiagnostics} errors: the others are not reported"
-            |> Diagnostic.withMend "Mend the first ones; is this the right file?"
+            |> Diagnostic.withMend "Fix the first ones; is this the right file?"
             |> kept.Add
 
     /// Whether further diagnostics are not kept.

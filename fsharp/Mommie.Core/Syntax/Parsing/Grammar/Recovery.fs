@@ -85,7 +85,7 @@ let reportFailure (s: Stream) (start: int) (messages: ErrorMessageList) =
 
         if s.IsEndOfStream then
             error "MOM1014" $"expected {expectedText}, found the end of the file"
-            |> Diagnostic.withMend "Complete the text; something after this place is missing."
+            |> Diagnostic.withMend "Complete the file; something after this place is missing."
         elif meantKeyword then
             error "MOM1021" $"expected {expectedText}, found `{text}`: keywords are written in upper case"
             |> Diagnostic.withMend $"Write `{upper}`."

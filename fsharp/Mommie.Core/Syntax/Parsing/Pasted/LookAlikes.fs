@@ -100,8 +100,8 @@ let check (strings: (string * Span) list) : Diagnostic list =
                     Diagnostic.warning
                         "MOM1039"
                         span
-                        $"this text looks like the one on {line} and is another: {difference text clean}"
-                    |> Diagnostic.withRelated other "the other text"
+                        $"this string looks like the one on {line}, but differs: {difference text clean}"
+                    |> Diagnostic.withRelated other "the other string"
                     |> Diagnostic.withMend "Write both with the same characters."
                     |> Diagnostic.withFix "write it as there" span ("\"" + clean + "\"")
     ]

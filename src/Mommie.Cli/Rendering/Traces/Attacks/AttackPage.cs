@@ -63,9 +63,9 @@ internal static class AttackPage
     {
         var html = new StringBuilder("<table class=\"claims\" style=\"--names:9ch;--columns:1\">\n");
         Row("claim", h => h.Told.Claim);
-        Row("owed by", h => $"{h.Told.Site}, {Place(h.Told.SiteSpan)}");
+        Row("site", h => $"{h.Told.Site}, {Place(h.Told.SiteSpan)}");
         Row("line", h => h.Told.LineText.Length == 0 ? "none" : $"{h.Told.LineText}, {Place(h.Told.Line)}");
-        Row("mend", h => h.Told.Mend ?? "");
+        Row("fix", h => h.Told.Mend ?? "");
         Row("refutes too", h => string.Join(", ", h.Others.Select(o => $"{o.Code} for {o.Site}").Distinct()));
         return html.Append("</table>\n").ToString();
 

@@ -42,8 +42,8 @@ internal sealed class Lanes
     {
         var role = known.GetValueOrDefault(name)?.Role ?? "";
         return !Lies(name) ? role
-            : role.Length == 0 ? "lies"
-            : $"lies, {role}";
+            : role.Length == 0 ? "Byzantine"
+            : $"Byzantine, {role}";
     }
 
     /// <summary>Whether the principal is a liar.</summary>
