@@ -89,9 +89,8 @@ let private bindRule (u: Use) (covered: Formula) : Part =
         under
             (assumption
                 (symbol ("mac." + h))
-                ("no two texts with one token of "
-                 + u.Text
-                 + " can be found without its key (hash "
+                (u.Text
+                 + " is collision resistant without the key (hash "
                  + h
                  + ")"))
             rule

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
 using System.Globalization;
 using Mommie.Api;
 using Mommie.Cli.Commands;
@@ -6,25 +7,36 @@ using Mommie.Runtime.Hosting.Nodes;
 
 namespace Mommie.Cli.Options;
 
-/// <summary><c>--limit</c> of <c>mommie keys</c>.</summary>
+/// <summary><c>--limit</c>.</summary>
 internal sealed class LimitArguments
 {
     private const string Default = "default";
 
-    internal LimitArguments() =>
+    internal LimitArguments(
+        string description = "Override HostLimits on every node, such as IssuerBytes=256M; `default` removes an override"
+    )
+    {
+        Option = new("--limit")
+        {
+            Description = description,
+            HelpName = "NAME=VALUE,..",
+            DefaultValueFactory = _ => [],
+        };
         Option.Validators.Add(result =>
         {
             foreach (var error in Arguments.Items(result.Tokens.Select(t => t.Value)).Select(ErrorIn).OfType<string>())
                 result.AddError(error);
         });
+    }
 
-    internal Option<string[]> Option { get; } =
-        new("--limit")
-        {
-            Description = "Override HostLimits on every node, such as IssuerBytes=256M; `default` removes an override",
-            HelpName = "NAME=VALUE,..",
-            DefaultValueFactory = _ => [],
-        };
+    internal Option<string[]> Option { get; }
+
+    /// <summary>The canonical names of the valid limits that a command line sets.</summary>
+    internal IEnumerable<string> NamesIn(CommandResult result) =>
+        Arguments
+            .Items(result.GetResult(Option)?.Tokens.Select(t => t.Value) ?? [])
+            .Where(item => ErrorIn(item) is null)
+            .Select(item => PlanLimits.Find(Assignments.Split(item)!.Value.Item1)!.Name);
 
     /// <summary>The values by canonical name; null for <c>default</c>.</summary>
     internal Dictionary<string, long?> Read(ParseResult parse)

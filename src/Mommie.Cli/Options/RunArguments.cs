@@ -10,6 +10,8 @@ namespace Mommie.Cli.Options;
 /// <summary>The options of <c>mommie run</c>. <c>optimize</c> shares those that describe a workload.</summary>
 internal sealed class RunArguments
 {
+    private const string Quota = nameof(RunOptions.IssuerBytes);
+
     private readonly Option<long?> clients = Number("--clients", "Number of concurrent clients (default: 4)");
     private readonly Option<long?> requests = Number(
         "--requests",
@@ -66,10 +68,11 @@ internal sealed class RunArguments
 
     private readonly Option<string?> application = Arguments.Application();
 
-    private readonly Option<string?> room = Arguments.Size(
-        "--room",
-        "Quota per issuer at each node; statements count until the program RETIREs them (default: 64M)"
+    private readonly LimitArguments limits = new(
+        "The quota per issuer at each node, such as IssuerBytes=256M; statements count until the program RETIREs them (default: 64M)"
     );
+
+    private readonly Option<string?> room = Arguments.Size("--room", "Short for --limit IssuerBytes=SIZE");
 
     private readonly Option<bool> log = new("--log")
     {
@@ -95,6 +98,7 @@ internal sealed class RunArguments
         command.Add(shell);
         command.Add(compare);
         command.Add(application);
+        command.Add(limits.Option);
         command.Add(room);
         command.Add(log);
         command.Add(html);
@@ -103,6 +107,8 @@ internal sealed class RunArguments
         {
             if (faults.NeedsLog(result) && result.GetValue(logMode) == LogMode.None)
                 result.AddError("--restart does not go with --log-mode none: a node without a log cannot start again");
+            if (limits.NamesIn(result).FirstOrDefault(name => name != Quota) is { } name)
+                result.AddError($"`run` sets only the limit {Quota}, found {name}: `mommie keys --limit` sets the others");
             if (!result.GetValue(shell))
                 return;
             foreach (var other in new Option[] { requests, seconds, call, calls })
@@ -154,7 +160,7 @@ internal sealed class RunArguments
             LogMode = parse.GetValue(logMode) ?? (faults.NeedsLog(parse) ? LogMode.Group : LogMode.None),
             Shell = parse.GetValue(shell),
             Compare = parse.GetRequiredValue(compare),
-            IssuerBytes = Arguments.Bytes(parse.GetValue(room)),
+            IssuerBytes = limits.Read(parse).GetValueOrDefault(Quota) ?? Arguments.Bytes(parse.GetValue(room)),
             Log = parse.GetValue(log),
         };
 

@@ -25,6 +25,6 @@ public sealed class RoomTests
             room
         );
         Assert.True(run.Code == (isFull ? ExitCode.Undecided : ExitCode.Ok), run.Output + run.Error);
-        Assert.Equal(isFull, (run.Output + run.Error).Contains("had no room for more"));
+        Assert.Equal(isFull, (run.Output + run.Error).Contains("over an issuer's quota"));
     }
 }

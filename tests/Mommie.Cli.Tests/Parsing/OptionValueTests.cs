@@ -20,8 +20,11 @@ public sealed class OptionValueTests
     [InlineData("8 GiB", 8L << 30)]
     [InlineData("512Mi", 1L << 29)]
     [InlineData("1.5g", 3L << 29)]
-    public void Sizes(string text, long bytes) =>
+    public void Sizes(string text, long bytes)
+    {
         Assert.Equal(bytes, run.Read(Parse(run.AddTo, "--room", text)).IssuerBytes);
+        Assert.Equal(bytes, run.Read(Parse(run.AddTo, "--limit", $"issuerbytes={text}")).IssuerBytes);
+    }
 
     [Theory]
     [InlineData("0.5s", 500)]
