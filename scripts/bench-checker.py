@@ -17,7 +17,8 @@ import time
 from pathlib import Path
 from typing import NamedTuple
 
-ROOT = Path(__file__).resolve().parent.parent
+from benchmarking import ROOT
+
 TOLERANCE = 1.1
 LONG_MODELS = {"Pbft/requests", "Pbft/numbers"}
 

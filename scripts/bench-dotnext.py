@@ -19,7 +19,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-ROOT = Path(__file__).resolve().parent.parent
+from benchmarking import ROOT, cpu_seconds, fail, free_ports, percentile
+
 PROGRAM = ["dotnet", str(ROOT / "tests/Mommie.Peers/bin/Release/net10.0/Mommie.Peers.dll")]
 LOADS = [("write", 1), ("write", 256), ("read", 1), ("read", 256)]
 DOTNEXT_LOGS = 4
@@ -53,7 +54,7 @@ class Replica:
     def answer(self) -> dict[str, Any]:
         assert self.process.stdout
         if not select.select([self.process.stdout], [], [], 60)[0]:
-            sys.exit("bench-dotnext: a replica does not answer")
+            fail("a replica does not answer")
         reply = json.loads(self.process.stdout.readline() or '{"error": "the process has ended"}')
         if "error" in reply:
             raise OrderError(reply["error"])
@@ -65,7 +66,7 @@ class Replica:
         return self.answer()
 
     def cpu(self) -> float:
-        return time.clock_gettime((~self.process.pid << 3) | 2)  # clock_getcpuclockid
+        return cpu_seconds(self.process.pid)
 
 
 class Cluster:
@@ -83,7 +84,7 @@ class Cluster:
             if any(leads):
                 return self.replicas[leads.index(at_leader)]
             time.sleep(0.05)
-        sys.exit("bench-dotnext: no leader")
+        fail("no leader")
 
     def ask(self, order: str, at_leader: bool) -> tuple[dict[str, Any], float]:
         """The answer, and the CPU time of all replicas."""
@@ -96,7 +97,7 @@ class Cluster:
                 continue
             time.sleep(0.05)  # Followers finish.
             return reply, self.cpu() - before
-        sys.exit(f"bench-dotnext: `{order}` keeps failing")
+        fail(f"`{order}` keeps failing")
 
     def run(self, load: Load, seconds: float, at_leader: bool = True) -> Slice:
         reply, cpu = self.ask(f"load {load[0]} {load[1]} {seconds}", at_leader)
@@ -131,12 +132,7 @@ def fastest_log(data: Path, port: int) -> int:
 
 
 def percentile_ms(latencies: Counter[int], share: float) -> float:
-    left = share * latencies.total()
-    for nanoseconds, count in sorted(latencies.items()):
-        left -= count
-        if left <= 0:
-            return nanoseconds / 1e6
-    return float("nan")
+    return percentile(latencies, share) / 1e6
 
 
 def print_row(load: Load, title: str, slices: list[Slice], peer: list[Slice]) -> None:
@@ -161,23 +157,22 @@ def compare(ours: Cluster, peer: Cluster, options: argparse.Namespace) -> None:
         for title, measured in slices.items():
             print_row(load, title, measured[1:], slices["dotNext"][1:])
     if not ours.agrees():
-        sys.exit("bench-dotnext: MOMMIE's replicas differ")
+        fail("MOMMIE's replicas differ")
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--seconds", type=float, default=1.2, help="of each slice")
-    parser.add_argument("--port", type=int, default=25100, help="the first of 30")
     parser.add_argument("--dotnext-log", type=int, choices=range(DOTNEXT_LOGS), help="see DotNextNode.cs; default: the fastest")
     options = parser.parse_args()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     with tempfile.TemporaryDirectory(prefix="bench-dotnext-") as scratch, ExitStack() as stack:
-        data = Path(scratch)
+        data, port = Path(scratch), free_ports(30)[0]
         os.environ["TMPDIR"] = scratch
-        log = fastest_log(data, options.port + 15) if options.dotnext_log is None else options.dotnext_log
+        log = fastest_log(data, port + 15) if options.dotnext_log is None else options.dotnext_log
         print(f"dotNext's log: setting {log}\n")
-        compare(mommie(data / "mommie", options.port, stack), dotnext(data / "dotnext", options.port + 10, log, stack), options)
+        compare(mommie(data / "mommie", port, stack), dotnext(data / "dotnext", port + 10, log, stack), options)
 
 
 if __name__ == "__main__":

@@ -4,13 +4,10 @@
 Exits with 1 if live heap, directory size, restart time or CPU time per call grew by more than a quarter.
 """
 import argparse
-import json
-import os
-import subprocess
 import sys
-from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent
+from benchmarking import mommie
+
 TOLERANCE = 1.25
 PROTOCOLS = {
     "raft": ("RaftService", "r3"),
@@ -22,17 +19,11 @@ PROTOCOLS = {
 
 def run(protocol: str, calls: int, replica_down: bool) -> dict:
     program, last_replica = PROTOCOLS[protocol]
-    command = [
-        os.environ.get("MOMMIE", str(ROOT / "mommie")), "run", f"specs/Services/{program}.mommie",
-        "--deployment", f"specs/Services/{protocol}.deploy", "--clients", "64", "--requests", str(calls),
-        "--restart", "r2@end", "--format", "json",
-    ]
-    if replica_down:
-        command += ["--kill", f"{last_replica}@0s"]
-    result = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, text=True, check=False)
-    if result.returncode != 0:
-        sys.exit(f"{result.stdout}\nbench-flat: `{' '.join(command)}` exited with {result.returncode}")
-    return json.loads(result.stdout)
+    return mommie(
+        "run", f"specs/Services/{program}.mommie", "--deployment", f"specs/Services/{protocol}.deploy",
+        "--clients", 64, "--requests", calls, "--restart", "r2@end",
+        *(["--kill", f"{last_replica}@0s"] if replica_down else []),
+    ) or sys.exit(1)
 
 
 def figures(report: dict, calls: int) -> dict[str, float]:

@@ -6,17 +6,15 @@ Exits with 1 if a choice has less than 0.9 of the best committed deployment's th
 assume more than `optimize` may, and do not count. It needs an idle machine.
 """
 import argparse
-import json
-import os
 import re
 import statistics
-import subprocess
 import sys
 import tempfile
 import time
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent
+from benchmarking import ROOT, mommie
+
 TOLERANCE = 0.9
 LONGEST_SEARCH = 120
 # Shown, but not held against a choice: MATRIX trusts the replicas, and `verify` warns about the others' UNTIL.
@@ -28,16 +26,6 @@ PROGRAMS = {
     "RegisterMasking": ("Register", ["hmac", "preferred"]),
     "PbftService": ("Services", ["pbft"]),
 }
-
-
-def mommie(*arguments: object) -> dict | None:
-    """The JSON report, or None if the command failed."""
-    command = [os.environ.get("MOMMIE", str(ROOT / "mommie")), *map(str, arguments), "--format", "json"]
-    result = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, text=True, check=False)
-    if result.returncode == 0:
-        return json.loads(result.stdout)
-    print(f"bench-optimize: `{' '.join(command)}` exited with {result.returncode}", file=sys.stderr)
-    return None
 
 
 def optimize(program: Path, template: Path, clients: int, chosen: Path) -> float:

@@ -21,10 +21,9 @@ from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent
-MOMMIE = os.environ.get("MOMMIE", str(ROOT / "mommie"))
+from benchmarking import HOST, MOMMIE, ROOT, cpu_seconds, fail, free_ports, percentile
+
 SERVICES = ROOT / "specs/Services"
-HOST = "127.0.0.1"
 CONNECTIONS = 256
 KEYS = [f"{i:08}".encode() for i in range(10_000)]
 VALUE = b"v" * 256  # With 8-byte keys, the sizes of etcd's own benchmarks.
@@ -50,16 +49,7 @@ class Sample:
         return self.answered / self.seconds
 
     def percentile_ms(self, share: float) -> float:
-        rank = share * sum(self.latencies.values())
-        for micros, count in sorted(self.latencies.items()):
-            rank -= count
-            if rank <= 0:
-                return micros / 1e3
-        return float("nan")
-
-
-def fail(reason: str):
-    sys.exit(f"bench-peers: {reason}")
+        return percentile(self.latencies, share) / 1e3
 
 
 def require(program: str) -> str:
@@ -71,23 +61,6 @@ def built(options: argparse.Namespace, project: str) -> list[str]:
     if not assembly.exists():
         fail(f"{assembly} is missing: run `dotnet build {project} -c Release`")
     return [require("dotnet"), str(assembly.resolve())]
-
-
-def free_ports(count: int) -> range:
-    """Consecutive ports below the ephemeral range, which outgoing connections cannot take meanwhile."""
-    for first in random.sample(range(20_000, 32_000), 100):
-        with suppress(OSError), ExitStack() as sockets:
-            for port in range(first, first + count):
-                sockets.enter_context(socket.socket()).bind((HOST, port))
-            return range(first, first + count)
-    return fail(f"found no {count} free ports")
-
-
-def cpu_seconds(pid: int) -> float:
-    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    if fields[0] == "Z":
-        fail(f"process {pid} has exited")
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
 def output_of(command: list) -> str:

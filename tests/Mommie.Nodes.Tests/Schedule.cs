@@ -20,7 +20,7 @@ internal sealed partial class Schedule : INodeWitness
     private readonly NodeTrace trace;
     private readonly SortedDictionary<string, INodeCore> nodes = new(StringComparer.Ordinal);
     private readonly Dictionary<Principal, NodeCore> cores = [];
-    private readonly List<(Principal To, WireStatement Statement, bool IsCited)> inFlight = [];
+    private readonly Router router = new(new(ReturnsCitations: true));
     private readonly List<Statement> said = [];
     private readonly List<Principal> liars;
     private readonly CallNotes notes = new();
@@ -47,6 +47,7 @@ internal sealed partial class Schedule : INodeWitness
         this.program = program;
         this.model = model;
         random = new(seed);
+        router.Published = NoteCitations;
         liars = model.Placements[random.Next(model.Placements.Count)];
         notes.KeepAnswers();
         trace = new(new(program.Program.Name, "test.mommie", model.Text, model.Model, liars))
@@ -66,7 +67,7 @@ internal sealed partial class Schedule : INodeWitness
                     return core;
                 }
 
-                var host = new Host(this, me);
+                var host = router.HostOf(me);
                 var node = around is null ? Make(host) : around(me, Make, host);
                 nodes[me.Name] = node;
                 node.Start(now);
@@ -117,7 +118,7 @@ internal sealed partial class Schedule : INodeWitness
             Step();
         for (var deadlines = 0; !IsOver; deadlines++)
         {
-            while (inFlight.Count > 0 && !IsOver)
+            while (router.InFlight.Count > 0 && !IsOver)
                 Arrive();
             if (nodes.Values.Min(n => n.NextDeadline) is not { } next)
                 break;
@@ -205,7 +206,7 @@ internal sealed partial class Schedule : INodeWitness
                 Advance(now + TimeSpan.FromSeconds(0.7));
                 break;
             default:
-                if (inFlight.Count > 0)
+                if (router.InFlight.Count > 0)
                     Arrive();
                 break;
         }
@@ -241,16 +242,16 @@ internal sealed partial class Schedule : INodeWitness
 
     private void Arrive()
     {
-        var next = random.Next(inFlight.Count);
-        var (to, statement, isCited) = inFlight[next];
+        var next = random.Next(router.InFlight.Count);
+        var message = router.InFlight[next];
 
         // Now and then a statement comes once more.
         if (random.Next(8) > 0)
-            inFlight.RemoveAt(next);
-        if (nodes.TryGetValue(to.Name, out var node))
+            router.InFlight.RemoveAt(next);
+        if (nodes.TryGetValue(message.To.Name, out var node))
         {
-            if (node.Deliver(statement, isCited) == Intake.NotNeeded)
-                TraceDropped(to, statement);
+            if (message.DeliverTo(node) == Intake.NotNeeded)
+                TraceDropped(message.To, message.Statement);
             Fire(node);
         }
     }
@@ -266,7 +267,7 @@ internal sealed partial class Schedule : INodeWitness
             return;
         }
 
-        var fresh = (NodeCore)program.Create(to, model.Reads, new Host(this, to));
+        var fresh = (NodeCore)program.Create(to, model.Reads, router.HostOf(to));
         fresh.Witness = this;
         fresh.Start(now);
         fresh.Deliver(statement, cited: false);
@@ -281,7 +282,7 @@ internal sealed partial class Schedule : INodeWitness
         var everybody = string.Join(' ', model.Setting.Principals.Select(p => p.Name));
         var to = random.Next(3) == 0 ? everybody : Somebody();
         if (program.TrySay(liar.Name, to, record, random.Next(2) == 0 ? "" : everybody) is { } lie)
-            inFlight.AddRange(lie.Verifiers.Select(v => (v, lie, false)));
+            router.InFlight.AddRange(lie.Verifiers.Select(v => new Message(v, lie, [])));
     }
 
     // A number or a principal that the record names becomes another.
@@ -316,22 +317,9 @@ internal sealed partial class Schedule : INodeWitness
     [GeneratedRegex(@"\b([0-9]+|[a-z]+[0-9]+)\b")]
     private static partial Regex Places();
 
-    private sealed class Host(Schedule run, Principal me) : INodeHost
+    private void NoteCitations(Principal issuer, WireStatement statement, IReadOnlyList<WireStatement> citing)
     {
-        public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing)
-        {
-            if (run.KeepsKnowledge)
-                run.firings[^1]
-                    .Citations.AddRange(citing.Select(c => (run.program.Decode(statement), run.program.Decode(c))));
-            foreach (var verifier in statement.Verifiers.Where(v => v != me))
-            {
-                run.inFlight.AddRange(citing.Select(c => (verifier, c, true)));
-                run.inFlight.Add((verifier, statement, false));
-            }
-        }
-
-        public void Emit(NodeCall output) { }
-
-        public void Retire(WireStatement statement) { }
+        if (KeepsKnowledge)
+            firings[^1].Citations.AddRange(citing.Select(c => (program.Decode(statement), program.Decode(c))));
     }
 }

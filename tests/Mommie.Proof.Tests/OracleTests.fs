@@ -10,8 +10,7 @@ open Mommie.Proof.Results
 open Mommie.Proof.Proof
 open Mommie.Proof.Tests.Support
 open Mommie.Testing
-
-let internal pick (r: Random) (xs: 'a list) = xs[r.Next(List.length xs)]
+open Mommie.Testing.Choices
 
 let internal chance (r: Random) percent = r.Next 100 < percent
 

@@ -6,6 +6,7 @@ open System
 open Expecto
 open Mommie.Proof.Tests.OracleTests
 open Mommie.Testing
+open Mommie.Testing.Choices
 
 /// Everybody in a cluster, by role, and who the program's roles do not know.
 type private People =

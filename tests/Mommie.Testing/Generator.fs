@@ -4,6 +4,7 @@ module Mommie.Testing.Generator
 
 open System
 open System.Text.RegularExpressions
+open Mommie.Testing.Choices
 
 /// A program with one role R and one invariant, from its parts.
 let program (faults: string) (declarations: string) (node: string) (invariant: string) (model: string) =
@@ -15,7 +16,6 @@ let program (faults: string) (declarations: string) (node: string) (invariant: s
         invariant
         model
 
-let private pick (r: Random) (xs: 'a list) = xs[r.Next xs.Length]
 let private chance (r: Random) percent = r.Next 100 < percent
 
 /// What the EXTERNs of a program are: their declarations, the items of the MODEL about them.

@@ -3,8 +3,7 @@ module Mommie.Testing.ServiceGenerator
 
 open System
 open System.Text.RegularExpressions
-
-let private pick (r: Random) (xs: 'a list) : 'a = xs[r.Next xs.Length]
+open Mommie.Testing.Choices
 
 /// An Int between 0 and 2, if n is.
 let private number (r: Random) : string =

@@ -3,8 +3,7 @@ module Mommie.Checking.Tests.CiteGenerator
 
 open System
 open Mommie.Checking.Tests.Programs
-
-let private pick (r: Random) (xs: 'a list) : 'a = xs[r.Next xs.Length]
+open Mommie.Testing.Choices
 
 let private sometimes (r: Random) (percent: int) (text: string) : string =
     if r.Next 100 < percent then text else ""

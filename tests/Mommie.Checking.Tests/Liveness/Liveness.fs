@@ -10,6 +10,7 @@ open Mommie.Checking
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Testing.Choices
 
 let private explicitly = without "deliver"
 
@@ -210,8 +211,6 @@ let private known =
                 "without amplification"
         }
     ]
-
-let private pick (r: Random) (xs: 'a list) = xs[r.Next xs.Length]
 
 /// A random program with a temporal property.
 let generate (seed: int) =

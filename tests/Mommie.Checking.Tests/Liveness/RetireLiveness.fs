@@ -9,6 +9,7 @@ open Mommie.Checking.Result
 open Mommie.Checking.Runs
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Testing.Choices
 
 let private ask: string = "PUBLISH [ME, S, NOONE] Ask(1);"
 let private retire: string = "RETIRE [ME, _, _] Ask;"
@@ -97,8 +98,6 @@ let cases: (string * string * string) list =
         "RETIRE leaves too few for a quorum", quorum "c1, c2", "violated"
         "RETIRE leaves enough for a quorum", quorum "c1, c2, c3", "holds"
     ]
-
-let private pick (r: Random) (xs: 'a list) : 'a = xs[r.Next xs.Length]
 
 let private randomRetire (r: Random) : string =
     let slots =

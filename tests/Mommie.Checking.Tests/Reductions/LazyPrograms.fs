@@ -2,8 +2,8 @@
 module Mommie.Checking.Tests.LazyPrograms
 
 open System
+open Mommie.Testing.Choices
 
-let private pick (r: Random) (xs: 'a list) = xs[r.Next xs.Length]
 let private chance (r: Random) percent = r.Next 100 < percent
 
 /// A pattern on a record type with a field a, and what it binds.

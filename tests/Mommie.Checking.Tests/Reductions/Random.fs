@@ -8,8 +8,8 @@ open Mommie.Checking
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Testing.Choices
 
-let private pick (r: Random) (xs: 'a list) = xs[r.Next xs.Length]
 let private chance (r: Random) percent = r.Next 100 < percent
 
 /// A pattern on X { Int a } or Y { Bool b } with the names it binds: text, and whether `x.a` can be used.

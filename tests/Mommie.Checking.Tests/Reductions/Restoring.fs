@@ -9,8 +9,7 @@ open Mommie.Checking
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
-
-let private pick (r: Random) (xs: 'a list) = xs[r.Next xs.Length]
+open Mommie.Testing.Choices
 
 /// A server that asks, publishes and restores in a random order, and a client that hears a liar and the server: of answers, or of what READS returns.
 let generate (seed: int) : string =

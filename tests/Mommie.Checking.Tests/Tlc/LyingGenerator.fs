@@ -2,8 +2,7 @@
 module Mommie.Checking.Tests.LyingGenerator
 
 open System
-
-let private pick (r: Random) (xs: 'a list) : 'a = xs[r.Next xs.Length]
+open Mommie.Testing.Choices
 
 /// A condition on the Report `w`. `lo`: an integer in scope.
 let private atom (r: Random) (lo: string) : string =

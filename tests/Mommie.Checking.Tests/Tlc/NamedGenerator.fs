@@ -5,8 +5,8 @@ module Mommie.Checking.Tests.NamedGenerator
 open System
 open System.Text.RegularExpressions
 open Mommie.Testing
+open Mommie.Testing.Choices
 
-let private pick (r: Random) (xs: 'a list) = xs[r.Next xs.Length]
 let private chance (r: Random) percent = r.Next 100 < percent
 
 let private shuffled (r: Random) (xs: 'a list) =

@@ -1,4 +1,5 @@
 using Mommie.Hosting.Tests.Echo;
+using Mommie.Modules.Tests.Logs;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Nodes;
@@ -12,7 +13,7 @@ public sealed class OwnAnswerTests : IAsyncDisposable
     private static readonly Principal C1 = new("c1");
 
     private readonly Cluster cluster = new(replicas: 1);
-    private readonly MemoryStorage disk = new();
+    private readonly MemoryDisk disk = new();
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -51,11 +52,11 @@ public sealed class OwnAnswerTests : IAsyncDisposable
         byte[] atAnswer = [];
         await using (var first = await StartAsync())
         {
-            first.Output += (_, _) => atAnswer = disk.Bytes;
+            first.Output += (_, _) => atAnswer = disk.Written;
             Assert.Equal(2L, await AskAsync(first, 1));
         }
 
-        disk.Bytes = crashes ? atAnswer : disk.Bytes;
+        disk.Written = crashes ? atAnswer : disk.Written;
         await using var gateway = Create();
         var outputs = new List<long>();
         gateway.Output += (_, output) => outputs.Add((long)output.Arguments[0]);

@@ -1,3 +1,4 @@
+using Mommie.Modules.Tests.Logs;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Durability;
 using Mommie.Runtime.Modules.Logs;
@@ -27,7 +28,7 @@ public sealed class LogFuzzTests : IDisposable
             [4],
             [5, 6],
         ];
-        var whole = new MemoryStorage();
+        var whole = new MemoryDisk();
         using var written = whole.Open();
         Assert.Empty(written.Read());
         foreach (var group in groups)
@@ -35,12 +36,12 @@ public sealed class LogFuzzTests : IDisposable
             await written.WriteAsync(group);
         }
 
-        var mark = whole.Bytes[^8..];
+        var mark = whole.Written[^8..];
         var refused = 0;
         for (var seed = 0; seed < Inputs; seed++)
         {
-            var bytes = Mutate(whole.Bytes, new(seed));
-            var disk = new MemoryStorage { Bytes = bytes };
+            var bytes = Mutate(whole.Written, new(seed));
+            var disk = new MemoryDisk(bytes);
             try
             {
                 using var log = disk.Open(mayBegin: false);
@@ -53,7 +54,7 @@ public sealed class LogFuzzTests : IDisposable
             catch (LogException)
             {
                 refused++;
-                Assert.Same(bytes, disk.Bytes);
+                Assert.Same(bytes, disk.Written);
             }
         }
 
@@ -99,7 +100,7 @@ public sealed class LogFuzzTests : IDisposable
     [Fact]
     public async Task A_newer_log_is_refused_by_its_version()
     {
-        var disk = new MemoryStorage { Bytes = [.. "MOMMIE\0\u0007"u8] };
+        var disk = new MemoryDisk([.. "MOMMIE\0\u0007"u8]);
         Assert.Contains("file version 7", Assert.Throws<LogException>(() => disk.Open()).Message);
 
         await using var cluster = new Cluster(replicas: 1);
@@ -129,7 +130,7 @@ public sealed class LogFuzzTests : IDisposable
     // The log of a client with three answered calls, followed by the kinds of entries that it lacks.
     private async Task<byte[]> RecordAsync(Cluster cluster, NodeSetup setup)
     {
-        var disk = new MemoryStorage();
+        var disk = new MemoryDisk();
         await cluster.StartAsync(cluster.SetupFrom(keys, cluster.Replicas[0]));
         var client = await cluster.StartAsync(setup with { Log = disk.Open() });
         for (var number = 1; number <= 3; number++)

@@ -1,3 +1,4 @@
+using Mommie.Modules.Tests.Logs;
 using Mommie.Runtime.Modules.Logs;
 
 namespace Mommie.Hosting.Tests.Durability;
@@ -5,9 +6,9 @@ namespace Mommie.Hosting.Tests.Durability;
 /// <summary>A log's directory in memory that knows which writes and names are durable.</summary>
 internal sealed class MemoryDirectory : ILogDirectory
 {
-    private MemoryFile log = new([]);
-    private MemoryFile? replacement;
-    private MemoryFile? syncedLog;
+    private MemoryDisk log = new([]);
+    private MemoryDisk? replacement;
+    private MemoryDisk? syncedLog;
 
     public bool HasReplacement => replacement is not null;
 
@@ -28,26 +29,5 @@ internal sealed class MemoryDirectory : ILogDirectory
     {
         log = syncedLog = new((keepsRename ? log : syncedLog)?.Flushed ?? []);
         replacement = replacement is null ? null : new(replacement.Flushed);
-    }
-
-    private sealed class MemoryFile(byte[] bytes) : ILogStorage
-    {
-        private readonly MemoryStorage cache = new() { Bytes = bytes };
-
-        public byte[] Flushed { get; private set; } = bytes;
-
-        public string Name => cache.Name;
-
-        public long Length => cache.Length;
-
-        public int Read(long at, Span<byte> bytes) => cache.Read(at, bytes);
-
-        public void Write(long at, ReadOnlySpan<byte> bytes) => cache.Write(at, bytes);
-
-        public void Flush() => Flushed = cache.Bytes;
-
-        public void Cut(long length) => cache.Cut(length);
-
-        public void Dispose() { }
     }
 }

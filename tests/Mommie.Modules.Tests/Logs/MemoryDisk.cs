@@ -3,15 +3,15 @@ using Mommie.Runtime.Modules.Logs;
 namespace Mommie.Modules.Tests.Logs;
 
 /// <summary>A disk in memory that forgets what was not flushed, and fails when it is told to.</summary>
-internal sealed class MadeUpDisk : ILogStorage
+internal sealed class MemoryDisk : ILogStorage
 {
     private byte[] flushed = [];
     private byte[] written = [];
 
-    public MadeUpDisk() { }
+    public MemoryDisk() { }
 
     /// <summary>A disk that holds these bytes.</summary>
-    public MadeUpDisk(ReadOnlySpan<byte> bytes) => written = flushed = bytes.ToArray();
+    public MemoryDisk(ReadOnlySpan<byte> bytes) => written = flushed = bytes.ToArray();
 
     public string Name => "r1/log";
 
@@ -28,6 +28,13 @@ internal sealed class MadeUpDisk : ILogStorage
 
     /// <summary>Whether the next flush fails.</summary>
     public bool IsBroken { get; set; }
+
+    /// <summary>Opens it as the log of a client c1, which writes on the calling thread.</summary>
+    /// <exception cref="LogException">The header is refused.</exception>
+    public StatementLog Open(bool mayBegin = true) =>
+        StatementLog.Open(this, new("p", "d", "e", "c1"), mayBegin, out var log, out var error, Now)
+            ? log
+            : throw new LogException(error);
 
     public int Read(long at, Span<byte> bytes)
     {
@@ -63,4 +70,10 @@ internal sealed class MadeUpDisk : ILogStorage
     public void Cut(long length) => written = written[..(int)length];
 
     public void Dispose() { }
+
+    private static Task Now(Action write)
+    {
+        write();
+        return Task.CompletedTask;
+    }
 }

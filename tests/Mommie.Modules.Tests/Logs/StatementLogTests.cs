@@ -12,7 +12,7 @@ public sealed class StatementLogTests
     [Fact]
     public async Task What_was_written_is_read()
     {
-        var disk = new MadeUpDisk();
+        var disk = new MemoryDisk();
         var log = Begin(disk);
         var incarnation = log.Incarnation;
         await WriteAsync(log, "one", "", "three");
@@ -26,7 +26,7 @@ public sealed class StatementLogTests
     [Fact]
     public async Task A_write_that_was_torn_anywhere_is_cut_off()
     {
-        var disk = new MadeUpDisk();
+        var disk = new MemoryDisk();
         var log = Begin(disk);
         await WriteAsync(log, "one", "two");
         var before = disk.Flushed.Length;
@@ -40,11 +40,11 @@ public sealed class StatementLogTests
             {
                 var torn = whole[..length];
                 torn.AsSpan(hole).Clear();
-                var later = new MadeUpDisk(torn);
+                var later = new MemoryDisk(torn);
                 log = Open(later);
                 Assert.Equal(["one", "two"], Read(log));
                 await WriteAsync(log, "other");
-                Assert.Equal(["one", "two", "other"], Read(Open(new MadeUpDisk(later.Flushed))));
+                Assert.Equal(["one", "two", "other"], Read(Open(new MemoryDisk(later.Flushed))));
             }
         }
     }
@@ -52,7 +52,7 @@ public sealed class StatementLogTests
     [Fact]
     public async Task Damage_before_the_end_is_never_taken_for_a_torn_write()
     {
-        var disk = new MadeUpDisk();
+        var disk = new MemoryDisk();
         var log = Begin(disk);
         var start = disk.Flushed.Length;
         await WriteAsync(log, "one", "two", "three");
@@ -61,7 +61,7 @@ public sealed class StatementLogTests
             // The node had gone on after the last flush, which the mark behind it says.
             var damaged = disk.Written;
             damaged[at] ^= 0x10;
-            var error = Assert.Throws<LogException>(() => Read(Open(new MadeUpDisk(damaged))));
+            var error = Assert.Throws<LogException>(() => Read(Open(new MemoryDisk(damaged))));
             Assert.Contains("r1/log is damaged between byte", error.Message);
         }
     }
@@ -71,7 +71,7 @@ public sealed class StatementLogTests
     [InlineData(true)]
     public async Task The_last_group_is_still_relied_on_after_a_start_or_a_full_disk(bool isFull)
     {
-        var disk = new MadeUpDisk();
+        var disk = new MemoryDisk();
         var log = Begin(disk);
         await WriteAsync(log, "one");
         if (isFull)
@@ -86,13 +86,13 @@ public sealed class StatementLogTests
 
         var damaged = disk.Written;
         damaged[log.Length - 1] ^= 0x10;
-        Assert.Throws<LogException>(() => Read(Open(new MadeUpDisk(damaged))));
+        Assert.Throws<LogException>(() => Read(Open(new MemoryDisk(damaged))));
     }
 
     [Fact]
     public async Task Lost_and_misdirected_writes_are_found()
     {
-        var disk = new MadeUpDisk();
+        var disk = new MemoryDisk();
         var log = Begin(disk);
         var places = new List<int> { disk.Flushed.Length };
         foreach (var text in (string[])["one", "two", "six", "ten"])
@@ -107,13 +107,13 @@ public sealed class StatementLogTests
         {
             var bytes = whole.ToArray();
             bytes.AsSpan(places[lost], length).Clear();
-            Assert.Throws<LogException>(() => Read(Open(new MadeUpDisk(bytes))));
+            Assert.Throws<LogException>(() => Read(Open(new MemoryDisk(bytes))));
             for (var other = 0; other < 4; other++)
             {
                 if (other != lost)
                 {
                     whole.AsSpan(places[other], length).CopyTo(bytes.AsSpan(places[lost]));
-                    Assert.Throws<LogException>(() => Read(Open(new MadeUpDisk(bytes))));
+                    Assert.Throws<LogException>(() => Read(Open(new MemoryDisk(bytes))));
                 }
             }
         }
@@ -122,7 +122,7 @@ public sealed class StatementLogTests
     [Fact]
     public async Task A_full_disk_stops_the_node_and_loses_nothing()
     {
-        var disk = new MadeUpDisk();
+        var disk = new MemoryDisk();
         var log = Begin(disk);
         await WriteAsync(log, "one");
         disk.Room = disk.Length + 20;
@@ -137,7 +137,7 @@ public sealed class StatementLogTests
     [Fact]
     public async Task What_a_failed_flush_may_have_lost_is_not_relied_on()
     {
-        var disk = new MadeUpDisk();
+        var disk = new MemoryDisk();
         var log = Begin(disk);
         await WriteAsync(log, "one");
         disk.IsBroken = true;
@@ -148,14 +148,14 @@ public sealed class StatementLogTests
     [Fact]
     public async Task What_is_read_is_flushed_first()
     {
-        var disk = new MadeUpDisk();
+        var disk = new MemoryDisk();
         var log = Begin(disk);
         await WriteAsync(log, "one");
 
         // The process was ended between write and flush.
-        var killed = new MadeUpDisk(disk.Flushed);
+        var killed = new MemoryDisk(disk.Flushed);
         var whole = disk.Flushed;
-        var later = new MadeUpDisk(whole[..^10]);
+        var later = new MemoryDisk(whole[..^10]);
         later.Write(whole.Length - 10, whole.AsSpan(whole.Length - 10));
         Assert.NotEqual(whole, later.Flushed);
         Assert.Equal(["one"], Read(Open(later)));
@@ -167,7 +167,7 @@ public sealed class StatementLogTests
     [InlineData("other", "r1", "is the log of a node with another program")]
     public void The_log_of_another_is_refused(string program, string principal, string reason)
     {
-        var disk = new MadeUpDisk();
+        var disk = new MemoryDisk();
         Begin(disk).Dispose();
         var other = Owner with { Program = program, Principal = principal };
         Assert.False(StatementLog.Open(disk, other, mayBegin: false, out _, out var error, Now));
@@ -177,22 +177,22 @@ public sealed class StatementLogTests
     [Fact]
     public void A_log_whose_beginning_is_gone_begins_anew_only_where_nothing_was_said()
     {
-        var disk = new MadeUpDisk();
+        var disk = new MemoryDisk();
         Begin(disk).Dispose();
         var torn = disk.Flushed[..^1];
-        Assert.False(StatementLog.Open(new MadeUpDisk(torn), Owner, mayBegin: false, out _, out var error, Now));
+        Assert.False(StatementLog.Open(new MemoryDisk(torn), Owner, mayBegin: false, out _, out var error, Now));
         Assert.Contains("r1/log has no beginning, and r1 has run before", error);
-        Assert.True(StatementLog.Open(new MadeUpDisk(torn), Owner, mayBegin: true, out _, out _, Now));
+        Assert.True(StatementLog.Open(new MemoryDisk(torn), Owner, mayBegin: true, out _, out _, Now));
     }
 
-    private static StatementLog Begin(MadeUpDisk disk)
+    private static StatementLog Begin(MemoryDisk disk)
     {
         Assert.True(StatementLog.Open(disk, Owner, mayBegin: true, out var log, out var error, Now), error);
         Assert.Empty(log.Read());
         return log;
     }
 
-    private static StatementLog Open(MadeUpDisk disk)
+    private static StatementLog Open(MemoryDisk disk)
     {
         Assert.True(StatementLog.Open(disk, Owner, mayBegin: false, out var log, out var error, Now), error);
         return log;

@@ -21,7 +21,7 @@ internal sealed class LoggedNode : INodeCore, INodeHost
     private readonly Messages messages = new();
     private readonly Random random;
     private readonly List<(byte[] Disk, string State)> begun = [];
-    private readonly MadeUpDisk disk;
+    private readonly MemoryDisk disk;
     private Action? pending;
 
     /// <param name="me">The principal.</param>

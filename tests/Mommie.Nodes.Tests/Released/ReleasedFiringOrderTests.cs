@@ -16,7 +16,20 @@ public sealed class ReleasedFiringOrderTests : IDisposable
     private const int Clients = 24;
 
     private readonly IncrementalHash effects = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-    private readonly List<(Principal To, WireStatement Statement, IReadOnlyList<WireStatement> Citing)> inFlight = [];
+    private readonly Router router;
+
+    public ReleasedFiringOrderTests() =>
+        router = new(new(AttachesCitations: true))
+        {
+            Published = (me, statement, citing) =>
+            {
+                Hash("p", me, statement);
+                foreach (var cited in citing)
+                    Hash("c", me, cited);
+            },
+            Emitted = (_, output) => effects.AppendData(Encoding.UTF8.GetBytes(output.ToString())),
+            Retired = (me, statement) => Hash("r", me, statement),
+        };
 
     [Theory]
     [InlineData(0, "A9530A82E0EB7DFA")]
@@ -56,9 +69,9 @@ public sealed class ReleasedFiringOrderTests : IDisposable
                 node = nodes[new($"c{random.Next(Clients) + 1}")];
                 node.Call(node.Example("submit", step));
             }
-            else if (step % 5000 == 4999 || inFlight.Count == 0)
+            else if (step % 5000 == 4999 || router.InFlight.Count == 0)
             {
-                now += TimeSpan.FromSeconds(inFlight.Count == 0 ? 0.01 : 1.1);
+                now += TimeSpan.FromSeconds(router.InFlight.Count == 0 ? 0.01 : 1.1);
                 AdvanceReplicas(nodes.Values, now);
                 continue;
             }
@@ -99,7 +112,7 @@ public sealed class ReleasedFiringOrderTests : IDisposable
             me => me,
             INodeCore (me) =>
             {
-                var core = (NodeCore)program.Program.Create(program.Setting, me, null, new Host(this, me));
+                var core = (NodeCore)program.Program.Create(program.Setting, me, null, router.HostOf(me));
                 core.Revise(timeouts, program.Setting.BudgetPerIssuer);
                 (core.ReplaysFormat1, core.ReplaysFormat2) = (format == 1, format == 2);
                 core.Start(TimeSpan.Zero);
@@ -111,34 +124,17 @@ public sealed class ReleasedFiringOrderTests : IDisposable
 
     private INodeCore DeliverOne(Dictionary<Principal, INodeCore> nodes, Random random)
     {
-        var next = random.Next(Math.Min(inFlight.Count, 60));
-        var (to, statement, citing) = inFlight[next];
+        var next = random.Next(Math.Min(router.InFlight.Count, 60));
+        var message = router.InFlight[next];
         if (random.Next(10) > 0)
-            inFlight.RemoveAt(next);
-        foreach (var cited in citing.Where(cited => cited.Issuer != to))
-            nodes[to].DeliverCited(cited, statement.Issuer);
-        nodes[to].Deliver(statement, cited: false);
-        return nodes[to];
+            router.InFlight.RemoveAt(next);
+        message.DeliverTo(nodes[message.To]);
+        return nodes[message.To];
     }
 
-    private sealed class Host(ReleasedFiringOrderTests test, Principal me) : INodeHost
+    private void Hash(string kind, Principal me, WireStatement statement)
     {
-        public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing)
-        {
-            Hash("p", statement);
-            foreach (var cited in citing)
-                Hash("c", cited);
-            test.inFlight.AddRange(statement.Verifiers.Where(to => to != me).Select(to => (to, statement, citing)));
-        }
-
-        public void Emit(NodeCall output) => test.effects.AppendData(Encoding.UTF8.GetBytes(output.ToString()));
-
-        public void Retire(WireStatement statement) => Hash("r", statement);
-
-        private void Hash(string kind, WireStatement statement)
-        {
-            test.effects.AppendData(Encoding.UTF8.GetBytes($"{kind}{me}{statement.Issuer}{statement.RecordType}"));
-            test.effects.AppendData(statement.Record.Span);
-        }
+        effects.AppendData(Encoding.UTF8.GetBytes($"{kind}{me}{statement.Issuer}{statement.RecordType}"));
+        effects.AppendData(statement.Record.Span);
     }
 }

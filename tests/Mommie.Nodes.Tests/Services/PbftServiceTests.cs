@@ -17,13 +17,13 @@ public sealed class PbftServiceTests
         "forwardTimeout requestTimeout newViewTimeout checkpointTimeout backlogTimeout"
     );
 
-    private readonly PartitionedCluster cluster = new(Program);
+    private readonly Cluster cluster = new(Program, policy: DeliveryPolicy.OfHost);
 
     [Fact]
     public void Concurrent_requests_share_a_slot()
     {
         cluster.Submit("c1", "c2", "c3");
-        Assert.Equal(3, cluster.Answers);
+        Assert.Equal(3, cluster.Outputs.Count);
         AssertAll(Replicas, "applied", 2);
     }
 
@@ -32,7 +32,7 @@ public sealed class PbftServiceTests
     {
         Serve(Period + 1);
         var published = cluster.Published.Count;
-        cluster.Wait(20);
+        cluster.Tick(20);
         Assert.Equal(published, cluster.Published.Count);
     }
 
@@ -49,7 +49,7 @@ public sealed class PbftServiceTests
         Assert.InRange(after.Held, 0, 2 * before.Held);
 
         (long Held, int Pending) Footprint() =>
-            (Replicas.Append("c1").Sum(node => cluster[node].Counters.Held), cluster.Pending);
+            (Replicas.Append("c1").Sum(node => cluster.Nodes[node].Counters.Held), cluster.Pending);
     }
 
     [Fact]
@@ -60,10 +60,10 @@ public sealed class PbftServiceTests
         ReplacePrimary("r2");
         Serve((3 * Period) + 1);
         cluster.Down.Clear();
-        cluster.Wait(3);
+        cluster.Tick(3);
         AssertAll(Replicas, "view", 2);
         AssertAll(Replicas, "applied", cluster.Number("r3", "applied"));
-        Assert.Equal(cluster["r3"].ApplicationState(), cluster["r4"].ApplicationState());
+        Assert.Equal(cluster.Nodes["r3"].ApplicationState(), cluster.Nodes["r4"].ApplicationState());
 
         cluster.Down.Add("r1");
         Serve(2 * Period);
@@ -76,7 +76,7 @@ public sealed class PbftServiceTests
         Serve(Period + 2);
         cluster.Down.Clear();
         cluster.Down.Add("r1");
-        cluster.Wait(3);
+        cluster.Tick(3);
         Assert.Equal(Period + 2, cluster.Number("r4", "applied"));
     }
 
@@ -87,10 +87,10 @@ public sealed class PbftServiceTests
         cluster.Reaches = (statement, to) => to != "c2" || statement.Issuer.Name is "r3" or "r4";
         cluster.Submit("c2");
         Serve(Period);
-        Assert.Equal(Period, cluster.Answers);
+        Assert.Equal(Period, cluster.Outputs.Count);
         cluster.Down.Clear();
-        cluster.Wait(2);
-        Assert.Equal(Period + 1, cluster.Answers);
+        cluster.Tick(2);
+        Assert.Equal(Period + 1, cluster.Outputs.Count);
     }
 
     [Fact]
@@ -98,8 +98,8 @@ public sealed class PbftServiceTests
     {
         cluster.Reaches = (statement, to) => statement.Issuer.Name != "c1" || to == "r3";
         cluster.Submit("c1");
-        cluster.Wait(10);
-        Assert.Equal(1, cluster.Answers);
+        cluster.Tick(10);
+        Assert.Equal(1, cluster.Outputs.Count);
         AssertAll(Replicas, "view", 0);
     }
 
@@ -108,7 +108,7 @@ public sealed class PbftServiceTests
     {
         cluster.Reaches = (statement, to) => Is(statement, "Request") ? to == "r4" : !Is(statement, "Forward");
         cluster.Submit("c2");
-        cluster.Wait(10);
+        cluster.Tick(10);
         Assert.Equal(0, cluster.Number("r4", "suspected"));
         cluster.Reaches = (statement, _) => statement.Issuer.Name != "c2" && !Is(statement, "Forward");
         cluster.Down.Add("r3");
@@ -122,8 +122,8 @@ public sealed class PbftServiceTests
         Serve(Period - 1);
         cluster.Down.Add("r1");
         cluster.Submit("c1");
-        cluster.Wait(3);
-        Assert.Equal(Period, cluster.Answers);
+        cluster.Tick(3);
+        Assert.Equal(Period, cluster.Outputs.Count);
         Assert.Equal([0, 0, 0], cluster.Published.Where(p => Is(p.Statement, "ViewChange")).Select(p => p.Citations));
     }
 
@@ -134,12 +134,12 @@ public sealed class PbftServiceTests
         cluster.Submit("c1");
         var oldCommits = cluster.Published.Select(p => p.Statement).Where(s => Is(s, "Commit")).ToHashSet();
         cluster.Down.Add("r1");
-        cluster.Wait(2);
+        cluster.Tick(2);
         AssertAll(Replicas[1..], "view", 1);
         cluster.Reaches = (statement, _) => !oldCommits.Contains(statement);
-        cluster.Wait(1);
-        Assert.Equal(1, cluster.Answers);
-        Assert.Equal(cluster["r1"].ApplicationState(), cluster["r2"].ApplicationState());
+        cluster.Tick(1);
+        Assert.Equal(1, cluster.Outputs.Count);
+        Assert.Equal(cluster.Nodes["r1"].ApplicationState(), cluster.Nodes["r2"].ApplicationState());
     }
 
     [Fact]
@@ -150,7 +150,7 @@ public sealed class PbftServiceTests
         var entered = new List<int>();
         for (var second = 1; entered.Count < 5 && second < 60; second++)
         {
-            cluster.Wait(1);
+            cluster.Tick(1);
             if (cluster.Number("r1", "view") > entered.Count)
                 entered.Add(second);
         }
@@ -158,8 +158,8 @@ public sealed class PbftServiceTests
         // Each view lasts its timeout (1, 2, 4, 8, 8) plus checkpointTimeout.
         Assert.Equal([2, 5, 10, 19, 28], entered);
         cluster.Reaches = (_, _) => true;
-        cluster.Wait(1);
-        Assert.Equal(1, cluster.Answers);
+        cluster.Tick(1);
+        Assert.Equal(1, cluster.Outputs.Count);
         AssertAll(Replicas, "backoff", 1);
     }
 
@@ -171,11 +171,11 @@ public sealed class PbftServiceTests
         cluster.Down.Clear();
         cluster.Reaches = (statement, to) => to != "r4" || !Is(statement, "Checkpoint");
         Serve((20 * Period) + 1);
-        var backlog = cluster["r4"].Counters.Held;
-        cluster.Wait(1);
-        Assert.InRange(cluster["r4"].Counters.Held, 0, backlog / 4);
+        var backlog = cluster.Nodes["r4"].Counters.Held;
+        cluster.Tick(1);
+        Assert.InRange(cluster.Nodes["r4"].Counters.Held, 0, backlog / 4);
         cluster.Reaches = (_, _) => true;
-        cluster.Wait(2);
+        cluster.Tick(2);
         AssertAll(Replicas, "applied", (21 * Period) + 1);
     }
 
@@ -185,22 +185,22 @@ public sealed class PbftServiceTests
     // Answers calls of c1 without any timeout.
     private void Serve(int calls)
     {
-        var before = cluster.Answers;
+        var before = cluster.Outputs.Count;
         for (var i = 0; i < calls; i++)
             cluster.Submit("c1");
-        Assert.Equal(before + calls, cluster.Answers);
+        Assert.Equal(before + calls, cluster.Outputs.Count);
     }
 
     // The primary's proposals are lost until the view changes.
     private void ReplacePrimary(string primary)
     {
-        var before = cluster.Answers;
+        var before = cluster.Outputs.Count;
         var view = cluster.Number(primary, "view");
         cluster.Reaches = (statement, _) =>
             statement.Issuer.Name != primary || !Is(statement, "Prepare") || cluster.Number(primary, "view") > view;
         cluster.Submit("c1");
-        cluster.Wait(3);
-        Assert.Equal(before + 1, cluster.Answers);
+        cluster.Tick(3);
+        Assert.Equal(before + 1, cluster.Outputs.Count);
     }
 
     private void AssertAll(string[] replicas, string variable, long value) =>

@@ -3,9 +3,6 @@ module Mommie.Proof.Tests.Induction.Choices
 
 open System
 
-/// A random member of a non-empty list.
-let pick (random: Random) (items: 'a list) : 'a = items[random.Next items.Length]
-
 /// True with a probability in percent.
 let chance (random: Random) (percent: int) : bool = random.Next 100 < percent
 

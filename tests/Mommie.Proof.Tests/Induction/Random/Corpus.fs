@@ -4,6 +4,7 @@ module Mommie.Proof.Tests.Induction.Corpus
 open System
 open Mommie.Testing
 open Mommie.Proof.Tests.Induction.Choices
+open Mommie.Testing.Choices
 
 /// A program of `Generator`, which varies slots, citations and EXTERNs, with more invariants over its variables.
 let private withPatterns (seed: int) : string =

@@ -6,6 +6,7 @@ module Mommie.Proof.Tests.Induction.DataPrograms
 
 open System
 open Mommie.Proof.Tests.Induction.Choices
+open Mommie.Testing.Choices
 
 /// The variables that a program may have, with their types and initial values.
 let private variables: (string * string * string list) list =

@@ -4,6 +4,7 @@ module Mommie.Proof.Tests.Induction.LateFailures
 
 open System
 open Mommie.Proof.Tests.Induction.Choices
+open Mommie.Testing.Choices
 
 let private agreement =
     "FORALL r IN HONEST(N), u IN HONEST(N) : FORALL a IN r.got, b IN u.got : a == b"

@@ -3,6 +3,7 @@ module Mommie.Proof.Tests.Induction.LoopPrograms
 
 open System
 open Mommie.Proof.Tests.Induction.Choices
+open Mommie.Testing.Choices
 
 /// A proof file in parts, so that the unproved ones can be left out.
 type Proof =

@@ -3,6 +3,7 @@ module Mommie.Proof.Tests.Induction.VotingPrograms
 
 open System
 open Mommie.Proof.Tests.Induction.Choices
+open Mommie.Testing.Choices
 
 /// The choices that the parts of a protocol share.
 type private Design =
