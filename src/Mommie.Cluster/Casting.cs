@@ -49,6 +49,9 @@ internal sealed record Casting(NodeRole? Clients, CallSheet? Calls, bool HasLoad
     internal static NodeRole? ClientsOf(NodeProgram program)
     {
         var callers = program.Roles.Where(r => r.Inputs.Count > 0 && r.Outputs.Count > 0).ToList();
+        // INPUTs without parameters, such as a replica's `transfer()`, carry no requests.
+        if (callers.Count > 1)
+            callers.RemoveAll(r => r.Inputs.All(input => input.Parameters.Count == 0));
         return callers.Count == 1 && program.Roles.Count > 1 ? callers[0] : null;
     }
 

@@ -23,7 +23,15 @@ internal static class Survey
         EmissionOptions options
     )
     {
-        var called = code.Roles.Where(r => r.Inputs.Count + r.Outputs.Count > 0).Select(r => r.Name).ToHashSet();
+        // The replicas of a service have INPUTs too, without parameters, which only their host calls.
+        var called = code
+            .Roles.Where(r =>
+                options.ServiceHost is null
+                    ? r.Inputs.Count + r.Outputs.Count > 0
+                    : r.Inputs.Any(input => input.Parameters.Count > 0)
+            )
+            .Select(r => r.Name)
+            .ToHashSet();
         var areClients = called.Count < code.Roles.Count && !TalkWithEachOther(plan, called);
         var labels = Labels.OfAll(plan.Principals.Select(p => p.Name));
         var members = plan
