@@ -374,7 +374,7 @@ MODEL m { N = {n1}; members = 1; Option = {o}; }
                 | [] -> ()
                 | found -> failtest (String.concat "\n" found)
             }
-            testProperty "operators keep their meaning whatever stands in them"
+            testPropertyWithConfig Seeded.config "operators keep their meaning whatever stands in them"
             <| Prop.forAll (Arb.fromGen csharp) (fun e ->
                 let text = Printer.printExpr 0 e
                 let read = SyntaxFactory.ParseExpression text

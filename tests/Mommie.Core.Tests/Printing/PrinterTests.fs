@@ -9,7 +9,7 @@ open Mommie.Core.Syntax.DeploymentTree
 open Mommie.Testing
 
 let private config =
-    { FsCheckConfig.defaultConfig with
+    { Seeded.config with
         maxTest = Tier.pick 50 300
         arbitrary = [ typeof<Generators.Arbitraries> ]
     }

@@ -16,21 +16,24 @@ let tests =
     testList
         "semantics.values"
         [
-            testProperty "sets are canonical" (fun (xs: int list) ->
+            testPropertyWithConfig Seeded.config "sets are canonical" (fun (xs: int list) ->
                 Value.Same(ints xs, ints (List.rev xs))
                 && (ints xs).Hash = (ints (xs @ xs)).Hash)
 
-            testProperty "set operations are those of sets" (fun (xs: int list) (ys: int list) ->
-                let a, b = Set.ofList xs, Set.ofList ys
-                let v, w = ints xs, ints ys
+            testPropertyWithConfig
+                Seeded.config
+                "set operations are those of sets"
+                (fun (xs: int list) (ys: int list) ->
+                    let a, b = Set.ofList xs, Set.ofList ys
+                    let v, w = ints xs, ints ys
 
-                members (union v w) = a + b
-                && members (intersect v w) = Set.intersect a b
-                && members (minus v w) = a - b
-                && subset v w = Set.isSubset a b
-                && (ys |> List.forall (fun y -> contains v (ofInt (int64 y)) = a.Contains y)))
+                    members (union v w) = a + b
+                    && members (intersect v w) = Set.intersect a b
+                    && members (minus v w) = a - b
+                    && subset v w = Set.isSubset a b
+                    && (ys |> List.forall (fun y -> contains v (ofInt (int64 y)) = a.Contains y)))
 
-            testProperty "maps hold the last value put" (fun (xs: (int * int) list) ->
+            testPropertyWithConfig Seeded.config "maps hold the last value put" (fun (xs: (int * int) list) ->
                 let m =
                     xs
                     |> List.fold (fun m (k, v) -> put m (ofInt (int64 k)) (ofInt (int64 v))) emptyMap
@@ -39,11 +42,14 @@ let tests =
                 |> Map.forall (fun k v -> (lookup m (ofInt (int64 k))).Number = int64 v)
                 && (domain m).Items.Length = (Map.ofList xs).Count)
 
-            testProperty "the order is total and agrees with equality" (fun (xs: int list) (ys: int list) ->
-                let v, w = ints xs, ints ys
+            testPropertyWithConfig
+                Seeded.config
+                "the order is total and agrees with equality"
+                (fun (xs: int list) (ys: int list) ->
+                    let v, w = ints xs, ints ys
 
-                (Value.Order(v, w) = 0) = Value.Same(v, w)
-                && sign (Value.Order(v, w)) = -(sign (Value.Order(w, v))))
+                    (Value.Order(v, w) = 0) = Value.Same(v, w)
+                    && sign (Value.Order(v, w)) = -(sign (Value.Order(w, v))))
 
             test "values of different kinds are different" {
                 let all = [ emptySet; emptySeq; emptyMap; nil; no; ofInt 0L; tuple [||]; some nil ]

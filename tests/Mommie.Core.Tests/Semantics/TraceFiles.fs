@@ -267,7 +267,7 @@ let private recording =
     }
 
 let private config =
-    { FsCheckConfig.defaultConfig with
+    { Seeded.config with
         maxTest = Tier.pick 50 200
     }
 
