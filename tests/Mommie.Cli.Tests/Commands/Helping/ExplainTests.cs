@@ -73,11 +73,11 @@ public sealed class ExplainTests
     }
 
     [Theory]
-    [InlineData("[traces.md](traces.md)")]
-    [InlineData("[AUDIT-SOUND](obligations.md#audit-sound)")]
-    [InlineData("[Constants and principals](deployment.md#constants-and-principals)")]
+    [InlineData("traces.md")]
+    [InlineData("obligations.md#audit-sound")]
+    [InlineData("deployment.md#constants-and-principals")]
     public void The_page_links_to_the_manual(string link) =>
-        Assert.Contains($"\nMore: {link}\n", Tool.Run("explain", "--markdown").Output);
+        Assert.Contains($" [More]({link}).\n", Tool.Run("explain", "--markdown").Output);
 
     [Fact]
     public void Every_document_an_entry_names_is_there() =>

@@ -29,6 +29,7 @@ public sealed partial class GlossaryTests
     [InlineData("POLARITIES", "polarity: whether more statements")]
     [InlineData("verifier", "issuer, verifier: who says")]
     [InlineData("lies", "lie: a statement of a Byzantine issuer")]
+    [InlineData("wal", "WAL: write-ahead log")]
     [InlineData("read-key", "read key: a query")]
     [InlineData("fairness", "fairness (weak): a step that stays enabled")]
     public void A_concept_is_found_in_any_case_and_number(string word, string beginning)
