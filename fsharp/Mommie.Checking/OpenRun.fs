@@ -586,7 +586,8 @@ let replay
         else
             []
 
-    let plan = Plan.make Set.empty { program with Restarts = restarts } (unbounded model)
+    let plan =
+        Plan.make Set.empty { program with Restarts = restarts } (unbounded model)
 
     if not plan.Problems.IsEmpty then
         Error plan.Problems

@@ -273,7 +273,8 @@ let prove (solver: ISolver) (written: Program) (request: Request) : Result =
                 | Lemmas.Written aids -> checkWritten sessions request aids (Certificates.consistency proof)
                 | _ -> decide sessions request (Certificates.consistency proof)
             | Refuted _ -> refuse Obstacle.Contradictory
-            | TooLarge -> refuse (Obstacle.SolverFailed "the solver cannot decide whether the ASSUMEs admit an instance")
+            | TooLarge ->
+                refuse (Obstacle.SolverFailed "the solver cannot decide whether the ASSUMEs admit an instance")
             | SolverError reason -> refuse (Obstacle.SolverFailed reason)
         with :? OperationCanceledException ->
             refuse Obstacle.Interrupted

@@ -115,7 +115,9 @@ internal static class ProofFiles
         var texts = files.ToDictionary(f => f.Name, f => f.Text);
         var joined = new StringBuilder();
         joined
-            .Append($"; {found["program"]}, deployment {found["deployment"]}: every script that the solver was given.\n")
+            .Append(
+                $"; {found["program"]}, deployment {found["deployment"]}: every script that the solver was given.\n"
+            )
             .Append("; A script has two answers: its premises alone, then with the negated claim.\n")
             .Append($"; {List} says whose they are.\n");
         var first = true;

@@ -221,8 +221,7 @@ type Planner =
         let wrong verdict =
             [
                 Diagnostic.error "MOM6005" (Load.wholeFile proof.File) $"the deployment {proof.Name} is {verdict}"
-                |> Diagnostic.withMend
-                    "`mommie verify` says why, and how to fix it; --allow-unproved continues anyway."
+                |> Diagnostic.withMend "`mommie verify` says why, and how to fix it; --allow-unproved continues anyway."
             ]
 
         match proof.Verdict with

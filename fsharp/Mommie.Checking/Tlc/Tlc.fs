@@ -244,7 +244,10 @@ let private concludeTemporal (emitted: Emit.ModelEmission) (live: Liveness) (rep
                 Verdict.Undecided "TLC found a run that cannot be validated against the definition of fairness",
                 None,
                 [
-                    Diagnostic.warning "MOM5204" model.Span $"TLC's run cannot be reported in the program's terms: {why}"
+                    Diagnostic.warning
+                        "MOM5204"
+                        model.Span
+                        $"TLC's run cannot be reported in the program's terms: {why}"
                 ]
         | None -> undecided "cancelled"
         | Some code when report.Finished && code = 0 && report.Errors.Count = 0 ->
@@ -260,9 +263,7 @@ let private concludeTemporal (emitted: Emit.ModelEmission) (live: Liveness) (rep
         Bounds =
             plan.Bounds
             @ Timeouts.describe model
-            @ [
-                $"PROPERTY {property.Name}: liveness search: {report.Distinct:N0} states"
-            ]
+            @ [ $"PROPERTY {property.Name}: liveness search: {report.Distinct:N0} states" ]
     }
 
 /// The result for the invariants of a MODEL out of what TLC said.

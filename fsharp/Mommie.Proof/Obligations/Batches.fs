@@ -249,9 +249,7 @@ let private sealing (ctx: Context) (site: Site) (line: Line) (b: Batch) (p: Pass
                             notes
                                 [
                                     publishes + ", which waits for a batch."
-                                    "No batch can take it: by the line `"
-                                    + line.Text
-                                    + "` it holds 0 statements."
+                                    "No batch can take it: by the line `" + line.Text + "` it holds 0 statements."
                                     "The statement is never sent."
                                 ]
                         Mend = Some "Give the batch a positive size, or remove the line."

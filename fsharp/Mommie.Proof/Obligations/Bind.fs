@@ -87,15 +87,9 @@ let private bindRule (u: Use) (covered: Formula) : Part =
             noPart
     | Token _, Some h ->
         under
-            (assumption
-                (symbol ("mac." + h))
-                (u.Text
-                 + " is collision resistant without the key (hash "
-                 + h
-                 + ")"))
+            (assumption (symbol ("mac." + h)) (u.Text + " is collision resistant without the key (hash " + h + ")"))
             rule
-    | Token _, None ->
-        under (assumption (symbol ("tokens." + u.Text)) (u.Text + " is collision resistant")) rule
+    | Token _, None -> under (assumption (symbol ("tokens." + u.Text)) (u.Text + " is collision resistant")) rule
     | Attested _, _
     | AttestedBySet _, _ -> noPart
 

@@ -1,5 +1,5 @@
-; Bracha, deployment tls: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; Bracha, deployment tls: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-d7d83bd5: Initial, Broadcast
@@ -29,7 +29,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; N <-> N : Plain
@@ -74,7 +74,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; N <-> N : Plain
@@ -476,7 +476,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -533,7 +533,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest

@@ -1,5 +1,5 @@
-; BrachaAuthenticated, deployment matrix: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; BrachaAuthenticated, deployment matrix: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-677e4894: Initial, Broadcast
@@ -29,7 +29,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
@@ -74,7 +74,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
@@ -367,7 +367,7 @@
 
 ; ==== COVER-4a364714: Echo, EchoInitial
 (reset)
-; COVER: every two members of N have a line under [Authentication] over which they tell each other what they attest of Echo
+; COVER: every two members of N have a line under [Authentication] over which they report to each other what they attest of Echo
 ; Echo: N -> N : MATRIX(N, f)
 (set-logic UF)
 (declare-sort Principal 0)
@@ -418,7 +418,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site verifiers auditors theorem given.member given.members applies line.authentication.1))
 (reset)
-; COVER: every two members of N have a line under [Authentication] over which they tell each other what they attest of Echo
+; COVER: every two members of N have a line under [Authentication] over which they report to each other what they attest of Echo
 ; Echo: N -> N : MATRIX(N, f)
 (set-logic UF)
 (declare-sort Principal 0)
@@ -525,7 +525,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (role.Node p.n1)))
@@ -597,7 +597,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (role.Node p.n1)))
@@ -669,7 +669,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (distinct type.Echo type.other.1 type.other.2)))
@@ -735,7 +735,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (distinct type.Echo type.other.1 type.other.2)))
@@ -801,7 +801,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (distinct type.Final type.other.1 type.other.2)))
@@ -865,7 +865,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (distinct type.Final type.other.1 type.other.2)))
@@ -881,7 +881,7 @@
 
 ; ==== KEYS-3bffed61: Initial, Broadcast
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Initial, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Initial, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -950,7 +950,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Initial, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Initial, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1021,7 +1021,7 @@
 
 ; ==== KEYS-3ffda5a1: Echo, EchoInitial
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1103,7 +1103,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site auditors honest.a given.intended verifiers honest.n honest.i honest.s theorem given.member applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1187,7 +1187,7 @@
 
 ; ==== KEYS-1c73c152: Echo, EchoInitial
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1267,7 +1267,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site auditors honest.a given.intended verifiers honest.n honest.s theorem given.member applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1349,7 +1349,7 @@
 
 ; ==== KEYS-895095a4: Echo, EchoInitial
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1434,7 +1434,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site auditors honest.a given.intended verifiers honest.n honest.s honest.s2 theorem given.member given.members applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1521,7 +1521,7 @@
 
 ; ==== KEYS-aa63e39c: Echo, EchoInitial
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1601,7 +1601,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site auditors honest.a given.intended verifiers honest.n honest.s theorem given.member applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1710,7 +1710,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -1763,7 +1763,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -3865,7 +3865,7 @@
 
 ; ==== TRUST-0696dd54: Echo, EchoInitial
 (reset)
-; TRUST: of the N that attest under MATRIX(N, f) at most the threshold lie, and they are at least three times the threshold and one
+; TRUST: of the N that attest under MATRIX(N, f) at most the threshold are Byzantine, and they are at least three times the threshold and one
 ; Echo: N -> N : MATRIX(N, f)
 (set-logic ALL)
 (declare-fun count.Node () Int)
@@ -3883,7 +3883,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (sizes assume.1 constant.f line.non-repudiation.1))
 (reset)
-; TRUST: of the N that attest under MATRIX(N, f) at most the threshold lie, and they are at least three times the threshold and one
+; TRUST: of the N that attest under MATRIX(N, f) at most the threshold are Byzantine, and they are at least three times the threshold and one
 ; Echo: N -> N : MATRIX(N, f)
 (set-logic ALL)
 (declare-fun count.Node () Int)

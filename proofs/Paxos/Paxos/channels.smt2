@@ -1,5 +1,5 @@
-; Paxos, deployment channels: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; Paxos, deployment channels: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-3e4ca824: Prepare, Phase1a

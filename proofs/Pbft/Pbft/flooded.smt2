@@ -1,5 +1,5 @@
-; Pbft, deployment flooded: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; Pbft, deployment flooded: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-15e09bce: Request, Submit
@@ -659,7 +659,7 @@
 
 ; ==== KEYS-9868be05: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of ED25519 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; * -> * : ED25519
 (set-logic UF)
 (declare-sort Principal 0)
@@ -731,7 +731,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.ED25519 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of ED25519 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; * -> * : ED25519
 (set-logic UF)
 (declare-sort Principal 0)
@@ -805,7 +805,7 @@
 
 ; ==== KEYS-bebbe133: PrePrepare, Assign
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for PrePrepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of ED25519 for PrePrepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; * -> * : ED25519
 (set-logic UF)
 (declare-sort Principal 0)
@@ -877,7 +877,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.ED25519 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for PrePrepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of ED25519 for PrePrepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; * -> * : ED25519
 (set-logic UF)
 (declare-sort Principal 0)
@@ -951,7 +951,7 @@
 
 ; ==== KEYS-017c8f34: Reply, Execute
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of ED25519 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; * -> * : ED25519
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1025,7 +1025,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.ED25519 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of ED25519 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; * -> * : ED25519
 (set-logic UF)
 (declare-sort Principal 0)

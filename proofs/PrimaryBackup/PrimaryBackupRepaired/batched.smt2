@@ -1,5 +1,5 @@
-; PrimaryBackupRepaired, deployment batched: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; PrimaryBackupRepaired, deployment batched: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-a4117f50: Request, Submit
@@ -197,7 +197,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
@@ -247,7 +247,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
@@ -412,7 +412,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -478,7 +478,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -698,11 +698,11 @@
 (declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a text for it
-(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a text of another kind under the same key
+(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a preimage of it
+(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a message of another kind under the same key
 (declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun line.batching.1 () Bool) ; C -> R : 16 / 5ms
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -789,11 +789,11 @@
 (declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a text for it
-(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a text of another kind under the same key
+(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a preimage of it
+(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a message of another kind under the same key
 (declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun line.batching.1 () Bool) ; C -> R : 16 / 5ms
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -884,11 +884,11 @@
 (declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a text for it
-(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a text of another kind under the same key
+(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a preimage of it
+(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a message of another kind under the same key
 (declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun line.batching.1 () Bool) ; C -> R : 16 / 5ms
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -978,11 +978,11 @@
 (declare-fun given.shown () Bool) ; the evidence was made for an intended verifier other than the issuer
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a text for it
-(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a text of another kind under the same key
+(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a preimage of it
+(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a message of another kind under the same key
 (declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun line.batching.1 () Bool) ; C -> R : 16 / 5ms
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -1062,7 +1062,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -1136,7 +1136,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -1226,11 +1226,11 @@
 (declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a text for it
-(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a text of another kind under the same key
+(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a preimage of it
+(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a message of another kind under the same key
 (declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun line.batching.2 () Bool) ; PRIMARY -> R : 64 / 1ms
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -1325,11 +1325,11 @@
 (declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a text for it
-(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a text of another kind under the same key
+(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a preimage of it
+(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a message of another kind under the same key
 (declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun line.batching.2 () Bool) ; PRIMARY -> R : 64 / 1ms
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -1409,7 +1409,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -1477,7 +1477,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -1495,7 +1495,7 @@
 
 ; ==== KEYS-ad894caf: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1552,7 +1552,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -1585,7 +1585,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles constant.PRIMARY site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens trees collisions.SHA-256 tags keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1642,7 +1642,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -1677,7 +1677,7 @@
 
 ; ==== KEYS-a349d603: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of RSA for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of RSA for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C -> * : RSA
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1736,7 +1736,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -1770,7 +1770,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles constant.PRIMARY site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.RSA honest-tokens trees collisions.SHA-256 tags keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of RSA for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of RSA for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C -> * : RSA
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1829,7 +1829,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -1865,7 +1865,7 @@
 
 ; ==== KEYS-650f64cd: Order, Assign
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1922,7 +1922,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -1955,7 +1955,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles constant.PRIMARY site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens trees collisions.SHA-256 tags keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2012,7 +2012,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -2047,7 +2047,7 @@
 
 ; ==== KEYS-9a40296b: Reply, Execute
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2105,7 +2105,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -2139,7 +2139,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles constant.PRIMARY site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens trees collisions.SHA-256 tags keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2197,7 +2197,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -2518,7 +2518,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -2580,7 +2580,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -2794,7 +2794,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -2879,7 +2879,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -2967,7 +2967,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -3054,7 +3054,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -3143,7 +3143,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -3230,7 +3230,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -3321,7 +3321,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -3411,7 +3411,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -3610,7 +3610,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun negated-claim () Bool) ; the negated claim
@@ -3653,7 +3653,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun negated-claim () Bool) ; the negated claim
@@ -4415,7 +4415,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.n () Bool) ; n is honest
 (declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
@@ -4472,7 +4472,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.n () Bool) ; n is honest
 (declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it

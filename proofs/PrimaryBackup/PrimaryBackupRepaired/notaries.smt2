@@ -1,5 +1,5 @@
-; PrimaryBackupRepaired, deployment notaries: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; PrimaryBackupRepaired, deployment notaries: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-ea94e976: Request, Submit
@@ -757,7 +757,7 @@
 (declare-fun trusted.lie.z () Bool) ; z is trusted: it never lies ([Principals])
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
@@ -818,7 +818,7 @@
 (declare-fun trusted.lie.z () Bool) ; z is trusted: it never lies ([Principals])
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
@@ -1017,7 +1017,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.y) (= p p.z)))))
@@ -1095,7 +1095,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.y) (= p p.z)))))
@@ -1175,7 +1175,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; C -> z : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.y) (= p p.z)))))
@@ -1253,7 +1253,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; C -> z : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.y) (= p p.z)))))
@@ -1334,7 +1334,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.4 () Bool) ; z -> y : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.y) (= p p.z)))))
@@ -1413,7 +1413,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.4 () Bool) ; z -> y : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.y) (= p p.z)))))
@@ -1494,7 +1494,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.5 () Bool) ; y -> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.y) (= p p.z)))))
@@ -1573,7 +1573,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.5 () Bool) ; y -> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.y) (= p p.z)))))
@@ -1656,7 +1656,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.y) (= p p.z)))))
@@ -1741,7 +1741,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.y) (= p p.z)))))
@@ -1825,7 +1825,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.y) (= p p.z)))))
@@ -1904,7 +1904,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.y) (= p p.z)))))
@@ -1929,7 +1929,7 @@
 
 ; ==== KEYS-09aa057d: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2011,7 +2011,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles trusted.lie.y trusted.lie.z site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2095,7 +2095,7 @@
 
 ; ==== KEYS-b2070ffc: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C -> z : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2185,7 +2185,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles trusted.lie.y trusted.lie.z site auditors honest.a given.intended verifiers honest.n honest.i honest.p.z applies line.authentication.3 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C -> z : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2277,7 +2277,7 @@
 
 ; ==== KEYS-60825ab6: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; z -> y : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2368,7 +2368,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles trusted.lie.y trusted.lie.z site auditors honest.a given.intended verifiers honest.n honest.p.z honest.p.y applies line.authentication.4 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; z -> y : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2461,7 +2461,7 @@
 
 ; ==== KEYS-87309c86: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; y -> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2550,7 +2550,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles trusted.lie.y trusted.lie.z site auditors honest.a given.intended verifiers honest.n honest.p.y applies line.authentication.5 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; y -> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2641,7 +2641,7 @@
 
 ; ==== KEYS-de881bc5: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; z -> y : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2732,7 +2732,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles trusted.lie.y trusted.lie.z site auditors honest.a given.intended verifiers honest.n honest.p.z honest.p.y applies line.authentication.4 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; z -> y : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2825,7 +2825,7 @@
 
 ; ==== KEYS-d7457595: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; y -> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2914,7 +2914,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles trusted.lie.y trusted.lie.z site auditors honest.a given.intended verifiers honest.n honest.p.y applies line.authentication.5 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; y -> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -3005,7 +3005,7 @@
 
 ; ==== KEYS-30cf1a27: Order, Assign
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -3087,7 +3087,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles trusted.lie.y trusted.lie.z site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -3171,7 +3171,7 @@
 
 ; ==== KEYS-fd7eb529: Reply, Execute
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -3255,7 +3255,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles trusted.lie.y trusted.lie.z site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -3647,7 +3647,7 @@
 (declare-fun trusted.lie.z () Bool) ; z is trusted: it never lies ([Principals])
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -3713,7 +3713,7 @@
 (declare-fun trusted.lie.z () Bool) ; z is trusted: it never lies ([Principals])
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -5464,7 +5464,7 @@
 (declare-fun trusted.lie.z () Bool) ; z is trusted: it never lies ([Principals])
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun negated-claim () Bool) ; the negated claim
@@ -5518,7 +5518,7 @@
 (declare-fun trusted.lie.z () Bool) ; z is trusted: it never lies ([Principals])
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun negated-claim () Bool) ; the negated claim
@@ -6097,7 +6097,7 @@
 
 ; ==== TRUST-cf878864: Request, Submit
 (reset)
-; TRUST: z, on which TTP(z) relies, never lies
+; TRUST: z, on which TTP(z) relies, is never Byzantine
 ; C -> * : TTP(z)
 (set-logic UF)
 (declare-sort Principal 0)
@@ -6150,7 +6150,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles trusted.lie.y trusted.lie.z site verifiers auditors applies line.non-repudiation.1))
 (reset)
-; TRUST: z, on which TTP(z) relies, never lies
+; TRUST: z, on which TTP(z) relies, is never Byzantine
 ; C -> * : TTP(z)
 (set-logic UF)
 (declare-sort Principal 0)
@@ -6205,7 +6205,7 @@
 
 ; ==== TRUST-bae073f4: Request, Submit
 (reset)
-; TRUST: y, on which TTP(y) relies, never lies
+; TRUST: y, on which TTP(y) relies, is never Byzantine
 ; z -> R : TTP(y)
 (set-logic UF)
 (declare-sort Principal 0)
@@ -6259,7 +6259,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles trusted.lie.y trusted.lie.z site verifiers auditors applies line.authentication.6))
 (reset)
-; TRUST: y, on which TTP(y) relies, never lies
+; TRUST: y, on which TTP(y) relies, is never Byzantine
 ; z -> R : TTP(y)
 (set-logic UF)
 (declare-sort Principal 0)
@@ -6315,7 +6315,7 @@
 
 ; ==== TRUST-e0e5d2a7: Request, Submit
 (reset)
-; TRUST: y, on which TTP(y) relies, never lies
+; TRUST: y, on which TTP(y) relies, is never Byzantine
 ; z -> R : TTP(y)
 (set-logic UF)
 (declare-sort Principal 0)
@@ -6369,7 +6369,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles trusted.lie.y trusted.lie.z site verifiers auditors applies line.authentication.6))
 (reset)
-; TRUST: y, on which TTP(y) relies, never lies
+; TRUST: y, on which TTP(y) relies, is never Byzantine
 ; z -> R : TTP(y)
 (set-logic UF)
 (declare-sort Principal 0)

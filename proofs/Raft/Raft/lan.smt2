@@ -1,5 +1,5 @@
-; Raft, deployment lan: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; Raft, deployment lan: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-5877eeb1: RequestVote, Stand
@@ -219,7 +219,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; S <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Server p))))
 (assert (=> roles (distinct type.RequestVote type.other.1 type.other.2 type.other.3)))
@@ -286,7 +286,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; S <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Server p))))
 (assert (=> roles (distinct type.RequestVote type.other.1 type.other.2 type.other.3)))
@@ -356,7 +356,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; S <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Server p))))
 (assert (=> roles (distinct type.Vote type.other.1 type.other.2 type.other.3)))
@@ -425,7 +425,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; S <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Server p))))
 (assert (=> roles (distinct type.Vote type.other.1 type.other.2 type.other.3)))
@@ -443,7 +443,7 @@
 
 ; ==== KEYS-598f15f2: RequestVote, Stand
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for RequestVote, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for RequestVote, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; S <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -515,7 +515,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Server site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for RequestVote, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for RequestVote, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; S <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -589,7 +589,7 @@
 
 ; ==== KEYS-1bc07014: Vote, Hear
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Vote, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Vote, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; S <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -663,7 +663,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Server site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Vote, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Vote, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; S <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)

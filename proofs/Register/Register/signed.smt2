@@ -1,5 +1,5 @@
-; Register, deployment signed: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; Register, deployment signed: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-9308b9ad: Write, Begin
@@ -34,7 +34,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
@@ -91,7 +91,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
@@ -151,7 +151,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun auditors () Bool) ; only auditors of the site are shown evidence
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
@@ -211,7 +211,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun auditors () Bool) ; only auditors of the site are shown evidence
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
@@ -710,7 +710,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -792,7 +792,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1042,7 +1042,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; W -> D : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1116,7 +1116,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; W -> D : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1195,7 +1195,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1275,7 +1275,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1355,7 +1355,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; D <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1431,7 +1431,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; D <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1508,7 +1508,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; D <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1582,7 +1582,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; D <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1603,7 +1603,7 @@
 
 ; ==== KEYS-4958cac8: Write, Begin
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1682,7 +1682,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1763,7 +1763,7 @@
 
 ; ==== KEYS-1adc45a1: Write, Begin
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of ED25519 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; Write: W -> D : ED25519
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1845,7 +1845,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.ED25519 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of ED25519 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; Write: W -> D : ED25519
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1929,7 +1929,7 @@
 
 ; ==== KEYS-da0ae35e: Done, Finish
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W -> D : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2008,7 +2008,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W -> D : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2089,7 +2089,7 @@
 
 ; ==== KEYS-d5ac09fa: Stored, Store
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Stored, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Stored, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2174,7 +2174,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader constant.WRITER site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Stored, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Stored, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2261,7 +2261,7 @@
 
 ; ==== KEYS-8596563c: Have, Answer
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Have, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Have, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; D <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2342,7 +2342,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader site verifiers honest.n given.intended honest.i applies line.authentication.3 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Have, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Have, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; D <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2425,7 +2425,7 @@
 
 ; ==== KEYS-1c2914be: Ask, Begin
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; D <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2504,7 +2504,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader site verifiers honest.n given.intended honest.i applies line.authentication.3 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; D <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2616,7 +2616,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -2678,7 +2678,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -2743,7 +2743,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -2810,7 +2810,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest

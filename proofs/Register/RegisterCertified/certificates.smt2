@@ -1,5 +1,5 @@
-; RegisterCertified, deployment certificates: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; RegisterCertified, deployment certificates: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-3167efba: Propose, Begin
@@ -33,7 +33,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Propose is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Propose only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Propose only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
@@ -88,7 +88,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Propose is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Propose only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Propose only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
@@ -765,7 +765,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -845,7 +845,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -923,7 +923,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -995,7 +995,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1069,7 +1069,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; W -> D : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1141,7 +1141,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; W -> D : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1218,7 +1218,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1296,7 +1296,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1536,7 +1536,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; D <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1610,7 +1610,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; D <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1685,7 +1685,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; D <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1757,7 +1757,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; D <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1777,7 +1777,7 @@
 
 ; ==== KEYS-b315b20d: Propose, Begin
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Propose, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Propose, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1854,7 +1854,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Reader site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Propose, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Propose, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1933,7 +1933,7 @@
 
 ; ==== KEYS-fff194d8: Done, Finish
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W -> D : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2010,7 +2010,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Reader site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W -> D : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2089,7 +2089,7 @@
 
 ; ==== KEYS-00dfa1a1: Endorse, EndorseFirst
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Endorse, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Endorse, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2172,7 +2172,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Reader constant.WRITER site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Endorse, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Endorse, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2257,7 +2257,7 @@
 
 ; ==== KEYS-a19fb8a2: Endorse, EndorseFirst
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Endorse, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of ED25519 for Endorse, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; Endorse: S -> S, D : ED25519
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2343,7 +2343,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Reader constant.WRITER site auditors honest.a given.intended given.shown honest.i applies line.non-repudiation.1 unforgeable.ED25519 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of ED25519 for Endorse, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of ED25519 for Endorse, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; Endorse: S -> S, D : ED25519
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2431,7 +2431,7 @@
 
 ; ==== KEYS-ad0aac49: Have, Answer
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Have, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Have, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; D <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2510,7 +2510,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Reader site verifiers honest.n given.intended honest.i applies line.authentication.3 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Have, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Have, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; D <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2591,7 +2591,7 @@
 
 ; ==== KEYS-2f0fb931: Ask, Begin
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; D <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2668,7 +2668,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Reader site verifiers honest.n given.intended honest.i applies line.authentication.3 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; D <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2777,7 +2777,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Propose is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Propose only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Propose only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -2837,7 +2837,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Propose is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Propose only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Propose only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest

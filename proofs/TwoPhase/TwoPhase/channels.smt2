@@ -1,5 +1,5 @@
-; TwoPhase, deployment channels: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; TwoPhase, deployment channels: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-e59c2690: Ask, Begin

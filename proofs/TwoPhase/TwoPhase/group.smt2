@@ -1,5 +1,5 @@
-; TwoPhase, deployment group: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; TwoPhase, deployment group: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-fd75d85d: Ask, Begin
@@ -237,7 +237,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; TM <-> RM : GROUP-HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of GROUP-HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; GROUP-HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Coordinator p) (role.Participant p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Coordinator p) (role.Participant p)))))
@@ -308,7 +308,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; TM <-> RM : GROUP-HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of GROUP-HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; GROUP-HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Coordinator p) (role.Participant p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Coordinator p) (role.Participant p)))))
@@ -382,7 +382,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; TM <-> RM : GROUP-HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of GROUP-HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; GROUP-HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Coordinator p) (role.Participant p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Coordinator p) (role.Participant p)))))
@@ -455,7 +455,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; TM <-> RM : GROUP-HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of GROUP-HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; GROUP-HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Coordinator p) (role.Participant p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Coordinator p) (role.Participant p)))))
@@ -475,7 +475,7 @@
 
 ; ==== KEYS-ba878ad6: Ask, Begin
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of GROUP-HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of GROUP-HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; TM <-> RM : GROUP-HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -551,7 +551,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Coordinator faults.lie.Participant site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.GROUP-HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of GROUP-HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of GROUP-HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; TM <-> RM : GROUP-HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -629,7 +629,7 @@
 
 ; ==== KEYS-33a9fe17: Vote, VoteNow
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of GROUP-HMAC-SHA256 for Vote, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of GROUP-HMAC-SHA256 for Vote, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; TM <-> RM : GROUP-HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -707,7 +707,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Coordinator faults.lie.Participant site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.GROUP-HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of GROUP-HMAC-SHA256 for Vote, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of GROUP-HMAC-SHA256 for Vote, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; TM <-> RM : GROUP-HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)

@@ -141,7 +141,7 @@ public interface IPbftExterns
     void Restore(AppState s);
 }
 
-/// <summary>Tells a trace what the application answers.</summary>
+/// <summary>Records the application's answers in a trace.</summary>
 internal sealed class PbftTracedExterns(IPbftExterns application, NodeSetting setting)
     : global::Mommie.Runtime.Nodes.TracedExterns<IPbftExterns>(application, setting), IPbftExterns
 {
@@ -195,7 +195,7 @@ internal static class PbftFunctions
             )
         );
 
-    /// <summary>Throws where an ASSUME of the program does not hold of the constants.</summary>
+    /// <summary>Throws if an ASSUME of the program does not hold of the constants.</summary>
     public static void CheckAssumptions(this IPbftScope scope)
     {
         if (!checked(

@@ -35,12 +35,12 @@ public sealed record NamedAppState(string Name) : AppState
     public override string ToString() => Name;
 }
 
-/// <summary>Plays the application of PROGRAM Pbft where nobody wrote one.</summary>
+/// <summary>Stands in for the application of PROGRAM Pbft if none is given.</summary>
 public sealed class PbftStandIn : StandIn, IPbftExterns, IPbftFormats
 {
     private PbftConstants constants = null!;
 
-    /// <summary>Tells the constants, from which results are taken.</summary>
+    /// <summary>Supplies the constants, from which results are taken.</summary>
     public void Use(PbftConstants deployed)
     {
         constants = deployed;

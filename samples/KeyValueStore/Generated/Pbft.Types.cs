@@ -470,7 +470,7 @@ public sealed record NewView(long V, long Stable, ValueMap<long, Option<Request>
     }
 }
 
-/// <summary>The univalent part of RECORD Reply: what the issuers of a quorum agree on where other fields are each issuer's own.</summary>
+/// <summary>The univalent part of RECORD Reply: what the issuers of a quorum agree on when other fields are each issuer's own.</summary>
 public sealed record ReplyPartMRes(Request M, Result Res) : IRecord
 {
     /// <inheritdoc/>
@@ -513,7 +513,7 @@ public sealed record ReplyPartMRes(Request M, Result Res) : IRecord
     }
 }
 
-/// <summary>The univalent part of RECORD Checkpoint: what the issuers of a quorum agree on where other fields are each issuer's own.</summary>
+/// <summary>The univalent part of RECORD Checkpoint: what the issuers of a quorum agree on when other fields are each issuer's own.</summary>
 public sealed record CheckpointPart() : IRecord
 {
     /// <inheritdoc/>
@@ -533,7 +533,7 @@ public sealed record CheckpointPart() : IRecord
     }
 }
 
-/// <summary>The univalent part of RECORD ViewChange: what the issuers of a quorum agree on where other fields are each issuer's own.</summary>
+/// <summary>The univalent part of RECORD ViewChange: what the issuers of a quorum agree on when other fields are each issuer's own.</summary>
 public sealed record ViewChangePart() : IRecord
 {
     /// <inheritdoc/>
@@ -553,7 +553,7 @@ public sealed record ViewChangePart() : IRecord
     }
 }
 
-/// <summary>The univalent part of RECORD ViewChange: what the issuers of a quorum agree on where other fields are each issuer's own.</summary>
+/// <summary>The univalent part of RECORD ViewChange: what the issuers of a quorum agree on when other fields are each issuer's own.</summary>
 public sealed record ViewChangePartV(long V) : IRecord
 {
     /// <inheritdoc/>

@@ -158,7 +158,7 @@ public sealed partial class ClientInit
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Client", "INIT", "PrimaryBackup.mommie", 23, 1, 44, 2);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClient node)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -173,7 +173,7 @@ public sealed partial class ClientInit
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, ClientRecorder seen)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -222,7 +222,7 @@ public sealed partial class ClientSubmit
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Client", "Submit", "PrimaryBackup.mommie", 29, 3, 35, 6);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClient node, Op op)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -236,7 +236,7 @@ public sealed partial class ClientSubmit
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, ClientRecorder seen, Op op)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -275,7 +275,7 @@ public sealed partial class ClientAccept
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Client", "Accept", "PrimaryBackup.mommie", 37, 3, 43, 6);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClient node, Reply r)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -289,7 +289,7 @@ public sealed partial class ClientAccept
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, ClientRecorder seen, Reply r)
     {
         ArgumentNullException.ThrowIfNull(assertions);

@@ -70,7 +70,7 @@ public interface IPrimaryBackupScope
 /// <summary>The FUNCTIONs of PROGRAM PrimaryBackup.</summary>
 public static class PrimaryBackupFunctions
 {
-    /// <summary>Throws where an ASSUME of the program does not hold of the constants.</summary>
+    /// <summary>Throws if an ASSUME of the program does not hold of the constants.</summary>
     public static void CheckAssumptions(this IPrimaryBackupScope scope)
     {
         ArgumentNullException.ThrowIfNull(scope);

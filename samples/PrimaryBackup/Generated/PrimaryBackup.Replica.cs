@@ -174,7 +174,7 @@ public sealed partial class ReplicaInit
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Replica", "INIT", "PrimaryBackup.mommie", 46, 1, 74, 2);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IReplica node)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -189,7 +189,7 @@ public sealed partial class ReplicaInit
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, ReplicaRecorder seen)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -240,7 +240,7 @@ public sealed partial class ReplicaAssign
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Replica", "Assign", "PrimaryBackup.mommie", 51, 3, 57, 6);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IReplica node, Principal c, Request req)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -254,7 +254,7 @@ public sealed partial class ReplicaAssign
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, ReplicaRecorder seen, Principal c, Request req)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -306,7 +306,7 @@ public sealed partial class ReplicaExecute
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Replica", "Execute", "PrimaryBackup.mommie", 59, 3, 66, 6);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IReplica node, Order order, Principal c, Request req)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -320,7 +320,7 @@ public sealed partial class ReplicaExecute
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, ReplicaRecorder seen, Order order, Principal c, Request req)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -375,7 +375,7 @@ public sealed partial class ReplicaSuspect
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Replica", "Suspect", "PrimaryBackup.mommie", 68, 3, 73, 6);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IReplica node, Principal c, Request req)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -389,7 +389,7 @@ public sealed partial class ReplicaSuspect
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, ReplicaRecorder seen, Principal c, Request req)
     {
         ArgumentNullException.ThrowIfNull(assertions);

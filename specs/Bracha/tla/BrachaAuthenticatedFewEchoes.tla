@@ -41,17 +41,17 @@ ASSUME Cardinality(N) > 3 * f  \* BrachaAuthenticatedFewEchoes.mommie:8
 \* The sets of Byzantine principals that FAULTS allows.
 AllowedByz == {S \in SUBSET N : Cardinality(S \cap N) <= f}
 
-\* Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it.
+\* Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it.
 Decisive(S, n) == IF Cardinality(S \cap byz) < n THEN S \ byz ELSE S
 
 ------------------------------------------------------------------------------
-\* What inputs and liars range over.
+\* What inputs and Byzantine nodes range over.
 
-\* What a liar can say about Echo: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Echo: the universe of the MODEL, and what it saw.
 LiesEcho ==  \* BrachaAuthenticatedFewEchoes.mommie:15
   [v : Value] \cup {stm.rec : stm \in publishedEcho}
 
-\* What a liar can say about Initial: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Initial: the universe of the MODEL, and what it saw.
 LiesInitial ==  \* BrachaAuthenticatedFewEchoes.mommie:14
   [v : Value] \cup {stm.rec : stm \in publishedInitial}
 

@@ -54,17 +54,17 @@ ASSUME Cardinality(N) > 3 * f  \* BrachaAuthenticatedRepaired.mommie:9
 \* The sets of Byzantine principals that FAULTS allows.
 AllowedByz == {S \in SUBSET N : Cardinality(S \cap N) <= f}
 
-\* Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it.
+\* Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it.
 Decisive(S, n) == IF Cardinality(S \cap byz) < n THEN S \ byz ELSE S
 
 ------------------------------------------------------------------------------
-\* What inputs and liars range over.
+\* What inputs and Byzantine nodes range over.
 
-\* What a liar can say about Echo: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Echo: the universe of the MODEL, and what it saw.
 LiesEcho ==  \* BrachaAuthenticatedRepaired.mommie:16
   [v : Value] \cup {stm.rec : stm \in publishedEcho}
 
-\* What a liar can say about Initial: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Initial: the universe of the MODEL, and what it saw.
 LiesInitial ==  \* BrachaAuthenticatedRepaired.mommie:15
   [v : Value] \cup {stm.rec : stm \in publishedInitial}
 
@@ -134,7 +134,7 @@ SureInitial(n) ==
   \cup {[by |-> stm.by, mine |-> TRUE, aud |-> stm.aud, rec |-> stm.rec]
           : stm \in {stm \in publishedInitial : n \in stm.to}}
 
-\* The Echo statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Echo statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesEcho(n, i2, mine, B2, x) ==
   IF i2 \in byz
   THEN IF mine \/ n \in B2 \/ ANYONE \in B2
@@ -148,7 +148,7 @@ UsesEcho(n, i2, mine, B2, x) ==
                        /\ n \in stm.to \/ (~mine /\ (n \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Initial statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Initial statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesInitial(n, i2, mine, B2, x) ==
   IF i2 \in byz
   THEN IF mine \/ n \in B2 \/ ANYONE \in B2
@@ -243,15 +243,15 @@ Next ==
   \/ \E self \in N : Deliver(self)
 
 ------------------------------------------------------------------------------
-\* Fairness: what is owed does not stay owed for ever. What is owed of a step is a set that changes when the step is done.
+\* Fairness: no step stays pending for ever. The pending instances of a step are a set that changes when the step is taken.
 
-\* The instances of EchoInitial that self owes.
+\* The instances of EchoInitial that are pending at self.
 Owed_EchoInitial(self) ==
   IF self \notin byz /\ echoed[self] = {}
   THEN {<<i>> : i \in {stm.rec : stm \in {stm \in SureInitial(self) : stm.by = SENDER /\ stm.mine}}}
   ELSE {}
 
-\* The instances of Deliver that self owes.
+\* The instances of Deliver that are pending at self.
 Owed_Deliver(self) ==
   IF self \notin byz /\ delivered[self] = {}
   THEN IF IsPositive(((Cardinality(N) + f) \div 2) + 1)

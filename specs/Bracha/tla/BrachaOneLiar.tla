@@ -40,19 +40,19 @@ ASSUME Cardinality(N) > 3 * f  \* BrachaOneLiar.mommie:8
 \* The sets of Byzantine principals that FAULTS allows.
 AllowedByz == {S \in SUBSET N : Cardinality(S \cap N) <= f}
 
-\* Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it.
+\* Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it.
 Decisive(S, n) == IF Cardinality(S \cap byz) < n THEN S \ byz ELSE S
 
 ------------------------------------------------------------------------------
-\* What inputs and liars range over.
+\* What inputs and Byzantine nodes range over.
 
-\* What a liar can say about Echo: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Echo: the universe of the MODEL, and what it saw.
 LiesEcho == [v : Value] \cup {stm.rec : stm \in publishedEcho}  \* BrachaOneLiar.mommie:15
 
-\* What a liar can say about Initial: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Initial: the universe of the MODEL, and what it saw.
 LiesInitial == [v : Value] \cup {stm.rec : stm \in publishedInitial}  \* BrachaOneLiar.mommie:14
 
-\* What a liar can say about Ready: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Ready: the universe of the MODEL, and what it saw.
 LiesReady == [v : Value] \cup {stm.rec : stm \in publishedReady}  \* BrachaOneLiar.mommie:16
 
 ------------------------------------------------------------------------------

@@ -12,7 +12,7 @@ CONSTANTS
   Value,           \* TYPE Value
   AtMost_lead,     \* how often each Proposer.lead may be called
   AtMost_propose,  \* how often each Proposer.propose may be called
-  Ints,            \* the integers of inputs and liars
+  Ints,            \* the integers of inputs and Byzantine nodes
   ANYONE           \* the top of the auditor sets
 
 VARIABLES

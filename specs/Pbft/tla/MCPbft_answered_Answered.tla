@@ -46,7 +46,7 @@ MC_MayLieViewChange_prepared(value3) == TRUE
 
 MC_MayLieNewView(lie3) == TRUE
 
-\* BOUND. Where it cuts, TLC says so, and finding no error does not mean that the property holds.
+\* BOUND. If it cuts, TLC says so, and finding no error does not mean that the property holds.
 Bound == IF \A self \in R \ byz : view[self] <= 0 THEN TRUE ELSE ~PrintT("BOUND cuts")
 
 MC_Answered == TRUE => Answered

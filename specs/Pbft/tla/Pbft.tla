@@ -14,7 +14,7 @@ CONSTANTS
   Placements,                    \* the sets of Byzantine principals that are tried
   Interpretations,               \* the interpretations of EXTERNs that are tried
   AtMost_submit,                 \* how often each Client.submit may be called
-  Ints,                          \* the integers of inputs and liars
+  Ints,                          \* the integers of inputs and Byzantine nodes
   AppState1,                     \* a value of AppState in the adversarial interpretation
   Result1,                       \* a value of Result in the adversarial interpretation
   AppState2,                     \* a value of AppState in the adversarial interpretation
@@ -128,21 +128,21 @@ ASSUME Cardinality(R) = 3 * f + 1 /\ f >= 1 /\ period >= 1 /\ window >= 1  \* Pb
 \* The sets of Byzantine principals that FAULTS allows.
 AllowedByz == {S \in SUBSET (R \cup C) : Cardinality(S \cap R) <= f}
 
-\* Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it.
+\* Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it.
 Decisive(S, n2) == IF Cardinality(S \cap byz) < n2 THEN S \ byz ELSE S
 
 ------------------------------------------------------------------------------
-\* What inputs and liars range over.
+\* What inputs and Byzantine nodes range over.
 
-\* What a liar can say about Request: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Request: the universe of the MODEL, and what it saw.
 LiesRequest ==  \* Pbft.mommie:24
   {lie \in [client : C, stamp : Ints, op : Op] : MayLieRequest(lie)}
   \cup {stm.rec : stm \in publishedRequest}
 
-\* What a liar can say about Cert: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Cert: the universe of the MODEL, and what it saw.
 LiesCert == [v : Ints, n : Ints, m : UpToOne(LiesRequest)]  \* Pbft.mommie:31
 
-\* The values of AppState that a liar can name.
+\* The values of AppState that a Byzantine node can name.
 AppStateLies ==
   {junkAppState}
   \cup (UNION {{<<"snapshot", SubSeq(history[self], 1, k2 - 1), args>>
@@ -151,7 +151,7 @@ AppStateLies ==
         \cup {<<"snapshot", Append(call[2], <<call[1], call[3]>>), args>>
                 : call \in UNION {answered[self] : self \in R \ byz}, args \in {<<>>}})
 
-\* The values of Result that a liar can name.
+\* The values of Result that a Byzantine node can name.
 ResultLies ==
   IF externs = "free"
   THEN {junkResult}
@@ -161,37 +161,37 @@ ResultLies ==
        \cup {call \in UNION {answered[self] : self \in R \ byz} : call[1] \in {"execute"}}
   ELSE {Result1, Result2}
 
-\* What a liar can say about Snapshot: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Snapshot: the universe of the MODEL, and what it saw.
 LiesSnapshot ==  \* Pbft.mommie:29
   [app : AppStateLies, last : PartialMaps(C, Ints), answers : PartialMaps(C, ResultLies)]
 
-\* What a liar can say about Checkpoint: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Checkpoint: the universe of the MODEL, and what it saw.
 LiesCheckpoint ==  \* Pbft.mommie:30
   [n : Ints, d : LiesSnapshot] \cup {stm.rec : stm \in publishedCheckpoint}
 
-\* What a liar can say about Commit: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Commit: the universe of the MODEL, and what it saw.
 LiesCommit ==  \* Pbft.mommie:27
   [v : Ints, n : Ints, m : UpToOne(LiesRequest)] \cup {stm.rec : stm \in publishedCommit}
 
-\* What a liar can say about NewView: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about NewView: the universe of the MODEL, and what it saw.
 LiesNewView ==  \* Pbft.mommie:33
   {lie \in [v : Ints, stable : Ints, chosen : PartialMaps(Ints, UpToOne(LiesRequest))] :
      MayLieNewView(lie)}
   \cup {stm.rec : stm \in publishedNewView}
 
-\* What a liar can say about PrePrepare: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about PrePrepare: the universe of the MODEL, and what it saw.
 LiesPrePrepare ==  \* Pbft.mommie:25
   [v : Ints, n : Ints, m : UpToOne(LiesRequest)] \cup {stm.rec : stm \in publishedPrePrepare}
 
-\* What a liar can say about Prepare: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Prepare: the universe of the MODEL, and what it saw.
 LiesPrepare ==  \* Pbft.mommie:26
   [v : Ints, n : Ints, m : UpToOne(LiesRequest)] \cup {stm.rec : stm \in publishedPrepare}
 
-\* What a liar can say about Reply: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Reply: the universe of the MODEL, and what it saw.
 LiesReply ==  \* Pbft.mommie:28
   [v : Ints, m : LiesRequest, res : ResultLies] \cup {stm.rec : stm \in publishedReply}
 
-\* What a liar can say about ViewChange: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about ViewChange: the universe of the MODEL, and what it saw.
 LiesViewChange ==  \* Pbft.mommie:32
   {lie \in [v : Ints, stable : Ints, d : LiesSnapshot, prepared : SUBSET LiesCert] :
      MayLieViewChange(lie)}
@@ -308,7 +308,7 @@ SentViewChangeAudited(n2, i2, B) ==
           : stm \in {stm \in publishedViewChange :
                        stm.by = i2 /\ n2 \in stm.to /\ Covers(stm.aud, B)}}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates1_ViewChange(by, self) ==  \* Pbft.mommie:182
   IF by \notin byz
   THEN SentViewChangeAudited(self, by, R)
@@ -330,7 +330,7 @@ Candidates1_ViewChange(by, self) ==  \* Pbft.mommie:182
               MayLieViewChange(lie)}
            \cup {stm.rec : stm \in publishedViewChange}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates2_ViewChange(by, self) ==  \* Pbft.mommie:188
   IF by \notin byz
   THEN SentViewChangeAudited(self, by, R)
@@ -352,7 +352,7 @@ Candidates2_ViewChange(by, self) ==  \* Pbft.mommie:188
               MayLieViewChange(lie)}
            \cup {stm.rec : stm \in publishedViewChange}
 
-\* The Checkpoint records that this pattern has to try; a liar's are built field by field.
+\* The Checkpoint records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates3_Checkpoint(by4, self, w_stable) ==  \* Pbft.mommie:86
   IF by4 \notin byz
   THEN SeenCheckpointAudited(self, by4, {self})
@@ -360,7 +360,7 @@ Candidates3_Checkpoint(by4, self, w_stable) ==  \* Pbft.mommie:86
        IN  UNION {{[n |-> lie_n, d |-> lie_d] : lie_d \in LiesSnapshot} : lie_n \in each_lie_n}
            \cup {stm.rec : stm \in publishedCheckpoint}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates4_ViewChange(by, self) ==  \* Pbft.mommie:193
   IF by \notin byz
   THEN SentViewChangeAudited(self, by, R)
@@ -414,7 +414,7 @@ Candidates4_ViewChange(by, self) ==  \* Pbft.mommie:193
               MayLieViewChange(lie)}
            \cup {stm2.rec : stm2 \in publishedViewChange}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates5_ViewChange(by, self) ==  \* Pbft.mommie:215
   IF by \notin byz
   THEN SeenViewChangeAudited(self, by, {self})
@@ -472,7 +472,7 @@ Candidates5_ViewChange(by, self) ==  \* Pbft.mommie:215
               MayLieViewChange(lie)}
            \cup {stm2.rec : stm2 \in publishedViewChange}
 
-\* The Checkpoint records that this pattern has to try; a liar's are built field by field.
+\* The Checkpoint records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates6_Checkpoint(by7, self, w_stable2) ==  \* Pbft.mommie:86
   IF by7 \notin byz
   THEN SeenCheckpointAudited(self, by7, {self})
@@ -480,7 +480,7 @@ Candidates6_Checkpoint(by7, self, w_stable2) ==  \* Pbft.mommie:86
        IN  UNION {{[n |-> lie_n2, d |-> lie_d2] : lie_d2 \in LiesSnapshot} : lie_n2 \in each_lie_n2}
            \cup {stm3.rec : stm3 \in publishedCheckpoint}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates7_ViewChange(by, self, w) ==  \* Pbft.mommie:215
   IF by \notin byz
   THEN SeenViewChangeAudited(self, by, {self})

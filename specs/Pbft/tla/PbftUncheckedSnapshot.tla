@@ -14,7 +14,7 @@ CONSTANTS
   Placements,         \* the sets of Byzantine principals that are tried
   Interpretations,    \* the interpretations of EXTERNs that are tried
   AtMost_submit,      \* how often each Client.submit may be called
-  Ints,               \* the integers of inputs and liars
+  Ints,               \* the integers of inputs and Byzantine nodes
   AppState1,          \* a value of AppState in the adversarial interpretation
   Result1,            \* a value of Result in the adversarial interpretation
   AppState2,          \* a value of AppState in the adversarial interpretation
@@ -124,20 +124,20 @@ ASSUME Cardinality(R) = 3 * f + 1 /\ f >= 1 /\ period >= 1 /\ window >= 1  \* Pb
 \* The sets of Byzantine principals that FAULTS allows.
 AllowedByz == {S \in SUBSET (R \cup C) : Cardinality(S \cap R) <= f}
 
-\* Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it.
+\* Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it.
 Decisive(S, n2) == IF Cardinality(S \cap byz) < n2 THEN S \ byz ELSE S
 
 ------------------------------------------------------------------------------
-\* What inputs and liars range over.
+\* What inputs and Byzantine nodes range over.
 
-\* What a liar can say about Request: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Request: the universe of the MODEL, and what it saw.
 LiesRequest ==  \* PbftUncheckedSnapshot.mommie:24
   [client : C, stamp : Ints, op : Op] \cup {stm.rec : stm \in publishedRequest}
 
-\* What a liar can say about Cert: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Cert: the universe of the MODEL, and what it saw.
 LiesCert == [v : Ints, n : Ints, m : UpToOne(LiesRequest)]  \* PbftUncheckedSnapshot.mommie:31
 
-\* The values of AppState that a liar can name.
+\* The values of AppState that a Byzantine node can name.
 AppStateLies ==
   {junkAppState}
   \cup (UNION {{<<"snapshot", SubSeq(history[self], 1, k2 - 1), args>>
@@ -146,7 +146,7 @@ AppStateLies ==
         \cup {<<"snapshot", Append(call[2], <<call[1], call[3]>>), args>>
                 : call \in UNION {answered[self] : self \in R \ byz}, args \in {<<>>}})
 
-\* The values of Result that a liar can name.
+\* The values of Result that a Byzantine node can name.
 ResultLies ==
   IF externs = "free"
   THEN {junkResult}
@@ -156,37 +156,37 @@ ResultLies ==
        \cup {call \in UNION {answered[self] : self \in R \ byz} : call[1] \in {"execute"}}
   ELSE {Result1, Result2}
 
-\* What a liar can say about Snapshot: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Snapshot: the universe of the MODEL, and what it saw.
 LiesSnapshot ==  \* PbftUncheckedSnapshot.mommie:29
   {lie \in [app : AppStateLies, last : PartialMaps(C, Ints), answers : PartialMaps(C, ResultLies)] :
      MayLieSnapshot(lie)}
 
-\* What a liar can say about Checkpoint: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Checkpoint: the universe of the MODEL, and what it saw.
 LiesCheckpoint ==  \* PbftUncheckedSnapshot.mommie:30
   [n : Ints, d : LiesSnapshot] \cup {stm.rec : stm \in publishedCheckpoint}
 
-\* What a liar can say about Commit: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Commit: the universe of the MODEL, and what it saw.
 LiesCommit ==  \* PbftUncheckedSnapshot.mommie:27
   [v : Ints, n : Ints, m : UpToOne(LiesRequest)] \cup {stm.rec : stm \in publishedCommit}
 
-\* What a liar can say about NewView: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about NewView: the universe of the MODEL, and what it saw.
 LiesNewView ==  \* PbftUncheckedSnapshot.mommie:33
   [v : Ints, stable : Ints, chosen : PartialMaps(Ints, UpToOne(LiesRequest))]
   \cup {stm.rec : stm \in publishedNewView}
 
-\* What a liar can say about PrePrepare: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about PrePrepare: the universe of the MODEL, and what it saw.
 LiesPrePrepare ==  \* PbftUncheckedSnapshot.mommie:25
   [v : Ints, n : Ints, m : UpToOne(LiesRequest)] \cup {stm.rec : stm \in publishedPrePrepare}
 
-\* What a liar can say about Prepare: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Prepare: the universe of the MODEL, and what it saw.
 LiesPrepare ==  \* PbftUncheckedSnapshot.mommie:26
   [v : Ints, n : Ints, m : UpToOne(LiesRequest)] \cup {stm.rec : stm \in publishedPrepare}
 
-\* What a liar can say about Reply: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Reply: the universe of the MODEL, and what it saw.
 LiesReply ==  \* PbftUncheckedSnapshot.mommie:28
   [v : Ints, m : LiesRequest, res : ResultLies] \cup {stm.rec : stm \in publishedReply}
 
-\* What a liar can say about ViewChange: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about ViewChange: the universe of the MODEL, and what it saw.
 LiesViewChange ==  \* PbftUncheckedSnapshot.mommie:32
   [v : Ints, stable : Ints, d : LiesSnapshot, prepared : SUBSET LiesCert]
   \cup {stm.rec : stm \in publishedViewChange}
@@ -302,7 +302,7 @@ SentViewChangeAudited(n2, i2, B) ==
           : stm \in {stm \in publishedViewChange :
                        stm.by = i2 /\ n2 \in stm.to /\ Covers(stm.aud, B)}}
 
-\* The Checkpoint records that this pattern has to try; a liar's are built field by field.
+\* The Checkpoint records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates1_Checkpoint(by, self, w) ==  \* PbftUncheckedSnapshot.mommie:86
   IF by \notin byz
   THEN SeenCheckpointAudited(self, by, {self})
@@ -311,7 +311,7 @@ Candidates1_Checkpoint(by, self, w) ==  \* PbftUncheckedSnapshot.mommie:86
        IN  UNION {{[n |-> lie_n, d |-> lie_d] : lie_d \in each_lie_d} : lie_n \in each_lie_n}
            \cup {stm.rec : stm \in publishedCheckpoint}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates2_ViewChange(by, self) ==  \* PbftUncheckedSnapshot.mommie:181
   IF by \notin byz
   THEN SentViewChangeAudited(self, by, R)
@@ -329,7 +329,7 @@ Candidates2_ViewChange(by, self) ==  \* PbftUncheckedSnapshot.mommie:181
                     : w_v \in each_w_v}
            \cup {stm.rec : stm \in publishedViewChange}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates3_ViewChange(by, self) ==  \* PbftUncheckedSnapshot.mommie:187
   IF by \notin byz
   THEN SentViewChangeAudited(self, by, R)
@@ -347,7 +347,7 @@ Candidates3_ViewChange(by, self) ==  \* PbftUncheckedSnapshot.mommie:187
                     : w_v \in each_w_v}
            \cup {stm.rec : stm \in publishedViewChange}
 
-\* The Checkpoint records that this pattern has to try; a liar's are built field by field.
+\* The Checkpoint records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates4_Checkpoint(by2, self, w_stable) ==  \* PbftUncheckedSnapshot.mommie:86
   IF by2 \notin byz
   THEN SeenCheckpointAudited(self, by2, {self})
@@ -356,7 +356,7 @@ Candidates4_Checkpoint(by2, self, w_stable) ==  \* PbftUncheckedSnapshot.mommie:
        IN  UNION {{[n |-> lie_n, d |-> lie_d] : lie_d \in each_lie_d} : lie_n \in each_lie_n}
            \cup {stm.rec : stm \in publishedCheckpoint}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates5_ViewChange(by, self) ==  \* PbftUncheckedSnapshot.mommie:192
   IF by \notin byz
   THEN SentViewChangeAudited(self, by, R)
@@ -397,7 +397,7 @@ Candidates5_ViewChange(by, self) ==  \* PbftUncheckedSnapshot.mommie:192
                     : w_v \in each_w_v}
            \cup {stm2.rec : stm2 \in publishedViewChange}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates6_ViewChange(by, self) ==  \* PbftUncheckedSnapshot.mommie:221
   IF by \notin byz
   THEN SeenViewChangeAudited(self, by, {self})
@@ -441,7 +441,7 @@ Candidates6_ViewChange(by, self) ==  \* PbftUncheckedSnapshot.mommie:221
                     : w_v \in each_w_v}
            \cup {stm2.rec : stm2 \in publishedViewChange}
 
-\* The Checkpoint records that this pattern has to try; a liar's are built field by field.
+\* The Checkpoint records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates7_Checkpoint(by4, self, w_stable2) ==  \* PbftUncheckedSnapshot.mommie:86
   IF by4 \notin byz
   THEN SeenCheckpointAudited(self, by4, {self})
@@ -450,7 +450,7 @@ Candidates7_Checkpoint(by4, self, w_stable2) ==  \* PbftUncheckedSnapshot.mommie
        IN  UNION {{[n |-> lie_n2, d |-> lie_d2] : lie_d2 \in each_lie_d2} : lie_n2 \in each_lie_n2}
            \cup {stm3.rec : stm3 \in publishedCheckpoint}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates8_ViewChange(by, self, w) ==  \* PbftUncheckedSnapshot.mommie:221
   IF by \notin byz
   THEN SeenViewChangeAudited(self, by, {self})

@@ -14,7 +14,7 @@ CONSTANTS
   Placements,                    \* the sets of Byzantine principals that are tried
   Interpretations,               \* the interpretations of EXTERNs that are tried
   AtMost_submit,                 \* how often each Client.submit may be called
-  Ints,                          \* the integers of inputs and liars
+  Ints,                          \* the integers of inputs and Byzantine nodes
   AppState1,                     \* a value of AppState in the adversarial interpretation
   Result1,                       \* a value of Result in the adversarial interpretation
   AppState2,                     \* a value of AppState in the adversarial interpretation
@@ -160,21 +160,21 @@ ASSUME Cardinality(R) = 3 * f + 1 /\ f >= 1 /\ period >= 1 /\ window >= 1  \* Pb
 \* The sets of Byzantine principals that FAULTS allows.
 AllowedByz == {S \in SUBSET (R \cup C) : Cardinality(S \cap R) <= f}
 
-\* Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it.
+\* Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it.
 Decisive(S, n2) == IF Cardinality(S \cap byz) < n2 THEN S \ byz ELSE S
 
 ------------------------------------------------------------------------------
-\* What inputs and liars range over.
+\* What inputs and Byzantine nodes range over.
 
-\* What a liar can say about Request: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Request: the universe of the MODEL, and what it saw.
 LiesRequest ==  \* Pbft.mommie:24
   {lie \in [client : C, stamp : Ints, op : Op] : MayLieRequest(lie)}
   \cup {stm.rec : stm \in publishedRequest}
 
-\* What a liar can say about Cert: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Cert: the universe of the MODEL, and what it saw.
 LiesCert == [v : Ints, n : Ints, m : UpToOne(LiesRequest)]  \* Pbft.mommie:31
 
-\* The values of AppState that a liar can name.
+\* The values of AppState that a Byzantine node can name.
 AppStateLies ==
   {junkAppState}
   \cup (UNION {{<<"snapshot", SubSeq(history[self], 1, k2 - 1), args>>
@@ -183,7 +183,7 @@ AppStateLies ==
         \cup {<<"snapshot", Append(call[2], <<call[1], call[3]>>), args>>
                 : call \in UNION {answered[self] : self \in R \ byz}, args \in {<<>>}})
 
-\* The values of Result that a liar can name.
+\* The values of Result that a Byzantine node can name.
 ResultLies ==
   IF externs = "free"
   THEN {junkResult}
@@ -193,37 +193,37 @@ ResultLies ==
        \cup {call \in UNION {answered[self] : self \in R \ byz} : call[1] \in {"execute"}}
   ELSE {Result1, Result2}
 
-\* What a liar can say about Snapshot: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Snapshot: the universe of the MODEL, and what it saw.
 LiesSnapshot ==  \* Pbft.mommie:29
   [app : AppStateLies, last : PartialMaps(C, Ints), answers : PartialMaps(C, ResultLies)]
 
-\* What a liar can say about Checkpoint: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Checkpoint: the universe of the MODEL, and what it saw.
 LiesCheckpoint ==  \* Pbft.mommie:30
   [n : Ints, d : LiesSnapshot] \cup {stm.rec : stm \in publishedCheckpoint}
 
-\* What a liar can say about Commit: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Commit: the universe of the MODEL, and what it saw.
 LiesCommit ==  \* Pbft.mommie:27
   [v : Ints, n : Ints, m : UpToOne(LiesRequest)] \cup {stm.rec : stm \in publishedCommit}
 
-\* What a liar can say about NewView: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about NewView: the universe of the MODEL, and what it saw.
 LiesNewView ==  \* Pbft.mommie:33
   {lie \in [v : Ints, stable : Ints, chosen : PartialMaps(Ints, UpToOne(LiesRequest))] :
      MayLieNewView(lie)}
   \cup {stm.rec : stm \in publishedNewView}
 
-\* What a liar can say about PrePrepare: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about PrePrepare: the universe of the MODEL, and what it saw.
 LiesPrePrepare ==  \* Pbft.mommie:25
   [v : Ints, n : Ints, m : UpToOne(LiesRequest)] \cup {stm.rec : stm \in publishedPrePrepare}
 
-\* What a liar can say about Prepare: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Prepare: the universe of the MODEL, and what it saw.
 LiesPrepare ==  \* Pbft.mommie:26
   [v : Ints, n : Ints, m : UpToOne(LiesRequest)] \cup {stm.rec : stm \in publishedPrepare}
 
-\* What a liar can say about Reply: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Reply: the universe of the MODEL, and what it saw.
 LiesReply ==  \* Pbft.mommie:28
   [v : Ints, m : LiesRequest, res : ResultLies] \cup {stm.rec : stm \in publishedReply}
 
-\* What a liar can say about ViewChange: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about ViewChange: the universe of the MODEL, and what it saw.
 LiesViewChange ==  \* Pbft.mommie:32
   {lie \in [v : Ints, stable : Ints, d : LiesSnapshot, prepared : SUBSET LiesCert] :
      MayLieViewChange(lie)}
@@ -379,7 +379,7 @@ FadingRequest(n2, S) == {stm \in S : ~(stm.by \notin byz /\ stm.mine /\ stm.by =
 \* The ViewChange statements of S that n must remember: they are not sure for good.
 FadingViewChange(n2, S) == {stm \in S : ~(stm.by \notin byz /\ stm.mine)}
 
-\* The Checkpoint statements that can come to n, a liar's in the forms that n asks for.
+\* The Checkpoint statements that can come to n, a Byzantine node's in the forms that n asks for.
 OfferedCheckpoint(n2) ==
   AsHeldBy(n2, publishedCheckpoint)
   \cup {[by |-> i2, mine |-> TRUE, aud |-> R, rec |-> x2] : i2 \in byz, x2 \in LiesCheckpoint}
@@ -399,7 +399,7 @@ OfferedCheckpoint(n2) ==
   \cup {[by |-> i2, mine |-> TRUE, aud |-> R \cup {n2}, rec |-> x2]
           : i2 \in byz, x2 \in LiesCheckpoint}
 
-\* The PrePrepare statements that can come to n, a liar's in the forms that n asks for.
+\* The PrePrepare statements that can come to n, a Byzantine node's in the forms that n asks for.
 OfferedPrePrepare(n2) ==
   AsHeldBy(n2, publishedPrePrepare)
   \cup {[by |-> i2, mine |-> TRUE, aud |-> R, rec |-> x2] : i2 \in byz, x2 \in LiesPrePrepare}
@@ -419,7 +419,7 @@ OfferedPrePrepare(n2) ==
   \cup {[by |-> i2, mine |-> TRUE, aud |-> R \cup {n2}, rec |-> x2]
           : i2 \in byz, x2 \in LiesPrePrepare}
 
-\* The Prepare statements that can come to n, a liar's in the forms that n asks for.
+\* The Prepare statements that can come to n, a Byzantine node's in the forms that n asks for.
 OfferedPrepare(n2) ==
   AsHeldBy(n2, publishedPrepare)
   \cup {[by |-> i2, mine |-> TRUE, aud |-> R, rec |-> x2] : i2 \in byz, x2 \in LiesPrepare}
@@ -459,7 +459,7 @@ PromisedRequest(S) ==
   /\ S.by \in C \ byz
   /\ \E p2 \in promisedRequest[S.by] : p2.to = S.to /\ p2.aud = S.aud /\ p2.rec = S.rec
 
-\* What stays retired when S is published: if its issuer had retired it, it is sent to everyone again.
+\* What stays retired when S is published: if its issuer had retired it, it is retransmitted to everyone.
 Republished(retired, S) ==
   IF [at |-> S.by, stm |-> S] \in retired THEN {r2 \in retired : r2.stm # S} ELSE retired
 
@@ -586,7 +586,7 @@ SureViewChange(n2) ==
           : stm \in {stm \in publishedViewChange : n2 \in stm.to}}
   \cup CitedViewChange(n2)
 
-\* The Commit statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Commit statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesCommit(n2, i2, mine, B2, x2) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -600,7 +600,7 @@ UsesCommit(n2, i2, mine, B2, x2) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The NewView statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The NewView statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesNewView(n2, i2, mine, B2, x2) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -614,7 +614,7 @@ UsesNewView(n2, i2, mine, B2, x2) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Reply statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Reply statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesReply(n2, i2, mine, B2, x2) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -628,7 +628,7 @@ UsesReply(n2, i2, mine, B2, x2) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Request statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Request statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesRequest(n2, i2, mine, B2, x2) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -642,7 +642,7 @@ UsesRequest(n2, i2, mine, B2, x2) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The ViewChange statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The ViewChange statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesViewChange(n2, i2, mine, B2, x2) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -656,7 +656,7 @@ UsesViewChange(n2, i2, mine, B2, x2) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates1_ViewChange(by, self) ==  \* Pbft.mommie:182
   IF by \notin byz
   THEN SentViewChangeAudited(self, by, R)
@@ -675,7 +675,7 @@ Candidates1_ViewChange(by, self) ==  \* Pbft.mommie:182
               MayLieViewChange(lie)}
            \cup {stm.rec : stm \in publishedViewChange}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates2_ViewChange(by, self) ==  \* Pbft.mommie:188
   IF by \notin byz
   THEN SentViewChangeAudited(self, by, R)
@@ -694,7 +694,7 @@ Candidates2_ViewChange(by, self) ==  \* Pbft.mommie:188
               MayLieViewChange(lie)}
            \cup {stm.rec : stm \in publishedViewChange}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates3_ViewChange(by, self) ==  \* Pbft.mommie:193
   IF by \notin byz
   THEN SentViewChangeAudited(self, by, R)
@@ -760,7 +760,7 @@ Candidates3_ViewChange(by, self) ==  \* Pbft.mommie:193
               MayLieViewChange(lie)}
            \cup {stm6.rec : stm6 \in publishedViewChange}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates4_ViewChange(by, self) ==  \* Pbft.mommie:215
   IF by \notin byz
   THEN SeenViewChangeAudited(self, by, {self})
@@ -830,7 +830,7 @@ Candidates4_ViewChange(by, self) ==  \* Pbft.mommie:215
               MayLieViewChange(lie)}
            \cup {stm6.rec : stm6 \in publishedViewChange}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates5_ViewChange(by, self, w) ==  \* Pbft.mommie:215
   IF by \notin byz
   THEN SeenViewChangeAudited(self, by, {self})
@@ -2207,7 +2207,7 @@ EnterNewView(self) ==  \* Pbft.mommie:214
                                                              publishedCheckpoint,
                                                              publishedViewChange, publishedNewView>>
 
-\* RequestTimeout, where nothing that is promised and has not arrived would have prevented it.
+\* RequestTimeout, if nothing that is promised and has not arrived would have prevented it.
 Timely_RequestTimeout(self) ==  \* Pbft.mommie:174
   /\ self \notin byz
   /\ active[self]
@@ -2301,7 +2301,7 @@ Timely_RequestTimeout(self) ==  \* Pbft.mommie:174
                                           publishedPrePrepare, publishedPrepare, publishedCommit,
                                           publishedReply, publishedCheckpoint, publishedNewView>>
 
-\* NewViewTimeout, where nothing that is promised and has not arrived would have prevented it.
+\* NewViewTimeout, if nothing that is promised and has not arrived would have prevented it.
 Timely_NewViewTimeout(self) ==  \* Pbft.mommie:181
   /\ self \notin byz
   /\ ~active[self]
@@ -2532,7 +2532,7 @@ ArriveCheckpoint(self) ==
 ------------------------------------------------------------------------------
 \* TIMELY: timeouts wait until the system is idle.
 
-\* The instances of Accept that self owes once what is promised has arrived.
+\* The instances of Accept that are pending at self once what is promised has arrived.
 Work_Accept(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -2554,7 +2554,7 @@ Work_Accept(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Assign that self owes once what is promised has arrived.
+\* The instances of Assign that are pending at self once what is promised has arrived.
 Work_Assign(self) ==
   IF self \notin byz
   THEN UNION {UNION {{<<c, req, v>>
@@ -2575,7 +2575,7 @@ Work_Assign(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of AcceptPrePrepare that self owes once what is promised has arrived.
+\* The instances of AcceptPrePrepare that are pending at self once what is promised has arrived.
 Work_AcceptPrePrepare(self) ==
   IF /\ self \notin byz
      /\ (LET v_of_primary == view[self]
@@ -2603,7 +2603,7 @@ Work_AcceptPrePrepare(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Prepared that self owes once what is promised has arrived.
+\* The instances of Prepared that are pending at self once what is promised has arrived.
 Work_Prepared(self) ==
   IF self \notin byz /\ active[self]
   THEN IF primary(view[self]) = primary(view[self])
@@ -2638,7 +2638,7 @@ Work_Prepared(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Execute that self owes once what is promised has arrived.
+\* The instances of Execute that are pending at self once what is promised has arrived.
 Work_Execute(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -2659,7 +2659,7 @@ Work_Execute(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Stabilise that self owes once what is promised has arrived.
+\* The instances of Stabilise that are pending at self once what is promised has arrived.
 Work_Stabilise(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -2681,7 +2681,7 @@ Work_Stabilise(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of JoinViewChange that self owes once what is promised has arrived.
+\* The instances of JoinViewChange that are pending at self once what is promised has arrived.
 Work_JoinViewChange(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -2709,7 +2709,7 @@ Work_JoinViewChange(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of AnnounceNewView that self owes once what is promised has arrived.
+\* The instances of AnnounceNewView that are pending at self once what is promised has arrived.
 Work_AnnounceNewView(self) ==
   IF /\ self \notin byz
      /\ ~active[self]
@@ -2757,7 +2757,7 @@ Work_AnnounceNewView(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of EnterNewView that self owes once what is promised has arrived.
+\* The instances of EnterNewView that are pending at self once what is promised has arrived.
 Work_EnterNewView(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -2881,9 +2881,9 @@ Next ==
   \/ \E self \in R : ArriveCheckpoint(self)
 
 ------------------------------------------------------------------------------
-\* Fairness: what is owed does not stay owed for ever. What is owed of a step is a set that changes when the step is done.
+\* Fairness: no step stays pending for ever. The pending instances of a step are a set that changes when the step is taken.
 
-\* The instances of Accept that self owes.
+\* The instances of Accept that are pending at self.
 Owed_Accept(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -2905,7 +2905,7 @@ Owed_Accept(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Assign that self owes.
+\* The instances of Assign that are pending at self.
 Owed_Assign(self) ==
   IF self \notin byz
   THEN UNION {UNION {{<<c, req, v>>
@@ -2926,7 +2926,7 @@ Owed_Assign(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of AcceptPrePrepare that self owes.
+\* The instances of AcceptPrePrepare that are pending at self.
 Owed_AcceptPrePrepare(self) ==
   IF /\ self \notin byz
      /\ (LET v_of_primary == view[self]
@@ -2953,7 +2953,7 @@ Owed_AcceptPrePrepare(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Prepared that self owes.
+\* The instances of Prepared that are pending at self.
 Owed_Prepared(self) ==
   IF self \notin byz /\ active[self]
   THEN IF primary(view[self]) = primary(view[self])
@@ -2986,7 +2986,7 @@ Owed_Prepared(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Execute that self owes.
+\* The instances of Execute that are pending at self.
 Owed_Execute(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -3007,7 +3007,7 @@ Owed_Execute(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Stabilise that self owes.
+\* The instances of Stabilise that are pending at self.
 Owed_Stabilise(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -3027,7 +3027,7 @@ Owed_Stabilise(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of JoinViewChange that self owes.
+\* The instances of JoinViewChange that are pending at self.
 Owed_JoinViewChange(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -3055,7 +3055,7 @@ Owed_JoinViewChange(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of AnnounceNewView that self owes.
+\* The instances of AnnounceNewView that are pending at self.
 Owed_AnnounceNewView(self) ==
   IF /\ self \notin byz
      /\ ~active[self]
@@ -3097,7 +3097,7 @@ Owed_AnnounceNewView(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of EnterNewView that self owes.
+\* The instances of EnterNewView that are pending at self.
 Owed_EnterNewView(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)

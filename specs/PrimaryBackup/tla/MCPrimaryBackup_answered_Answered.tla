@@ -26,7 +26,7 @@ MC_CrashPlacements == {{r4}}
 
 MC_Interpretations == {"free", "adversarial"}
 
-\* BOUND. Where it cuts, TLC says so, and finding no error does not mean that the property holds.
+\* BOUND. If it cuts, TLC says so, and finding no error does not mean that the property holds.
 Bound ==
   IF \A self \in R : nextSeqNo[self] <= 2 /\ executeSeqNo[self] <= 2
   THEN TRUE

@@ -15,7 +15,7 @@ CONSTANTS
   Placements,       \* the sets of Byzantine principals that are tried
   Interpretations,  \* the interpretations of EXTERNs that are tried
   AtMost_submit,    \* how often each Client.submit may be called
-  Ints,             \* the integers of inputs and liars
+  Ints,             \* the integers of inputs and Byzantine nodes
   Result1,          \* a value of Result in the adversarial interpretation
   Result2,          \* a value of Result in the adversarial interpretation
   junkResult,       \* a Result that nothing returned
@@ -54,21 +54,21 @@ ASSUME Cardinality(R) = 3 * f + 1  \* PrimaryBackupByzantine.mommie:10
 \* The sets of Byzantine principals that FAULTS allows.
 AllowedByz == {S \in SUBSET (R \cup C) : Cardinality(S \cap R) <= f}
 
-\* Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it.
+\* Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it.
 Decisive(S, n) == IF Cardinality(S \cap byz) < n THEN S \ byz ELSE S
 
 ------------------------------------------------------------------------------
-\* What inputs and liars range over.
+\* What inputs and Byzantine nodes range over.
 
-\* What a liar can say about Request: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Request: the universe of the MODEL, and what it saw.
 LiesRequest ==  \* PrimaryBackupByzantine.mommie:18
   [client : C, stamp : Ints, op : Op] \cup {stm.rec : stm \in publishedRequest}
 
-\* What a liar can say about Order: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Order: the universe of the MODEL, and what it saw.
 LiesOrder ==  \* PrimaryBackupByzantine.mommie:19
   [m : LiesRequest, seqNo : Ints] \cup {stm.rec : stm \in publishedOrder}
 
-\* The values of Result that a liar can name.
+\* The values of Result that a Byzantine node can name.
 ResultLies ==
   IF externs = "free"
   THEN {junkResult}
@@ -77,7 +77,7 @@ ResultLies ==
                      : self \in R \ byz}
   ELSE {Result1, Result2}
 
-\* What a liar can say about Reply: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Reply: the universe of the MODEL, and what it saw.
 LiesReply ==  \* PrimaryBackupByzantine.mommie:20
   [m : LiesRequest, res : ResultLies] \cup {stm.rec : stm \in publishedReply}
 

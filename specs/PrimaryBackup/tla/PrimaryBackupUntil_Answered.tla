@@ -120,7 +120,7 @@ SureRequest(n) ==
           : stm \in {stm \in publishedRequest :
                        n \in stm.to /\ (stm.by = n \/ PromisedRequest(stm))}}
 
-\* The Order statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Order statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesOrder(n, i, mine, B2, x) ==
   {[by |-> i, mine |-> n \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedOrder :
@@ -129,7 +129,7 @@ UsesOrder(n, i, mine, B2, x) ==
                   /\ n \in stm.to \/ (~mine /\ (n \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Reply statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Reply statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesReply(n, i, mine, B2, x) ==
   {[by |-> i, mine |-> n \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedReply :
@@ -138,7 +138,7 @@ UsesReply(n, i, mine, B2, x) ==
                   /\ n \in stm.to \/ (~mine /\ (n \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Request statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Request statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesRequest(n, i, mine, B2, x) ==
   {[by |-> i, mine |-> n \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedRequest :
@@ -327,9 +327,9 @@ Next ==
   \/ \E self \in C \cup R : Crash(self)
 
 ------------------------------------------------------------------------------
-\* Fairness: what is owed does not stay owed for ever. What is owed of a step is a set that changes when the step is done.
+\* Fairness: no step stays pending for ever. The pending instances of a step are a set that changes when the step is taken.
 
-\* The instances of Accept that self owes.
+\* The instances of Accept that are pending at self.
 Owed_Accept(self) ==
   IF self \notin crashed
   THEN IF IsPositive(2 * f + 1)
@@ -348,7 +348,7 @@ Owed_Accept(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Assign that self owes.
+\* The instances of Assign that are pending at self.
 Owed_Assign(self) ==
   IF self \notin crashed /\ self = PRIMARY
   THEN UNION {{<<c, req>>
@@ -359,7 +359,7 @@ Owed_Assign(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Execute that self owes.
+\* The instances of Execute that are pending at self.
 Owed_Execute(self) ==
   IF self \notin crashed
   THEN UNION {UNION {LET order == [m |-> req, seqNo |-> executeSeqNo[self]]

@@ -84,7 +84,7 @@ AsHeldBy(n, S) ==
   {[by |-> stm.by, mine |-> n \in stm.to, aud |-> stm.aud, rec |-> stm.rec]
      : stm \in {stm \in S : n \in stm.to \/ n \in stm.aud \/ ANYONE \in stm.aud}}
 
-\* The Order statements that can come to n, a liar's in the forms that n asks for.
+\* The Order statements that can come to n, a Byzantine node's in the forms that n asks for.
 OfferedOrder(n) == AsHeldBy(n, publishedOrder)
 
 \* The statements of S that n publishes for itself among others: it holds them at once.
@@ -129,7 +129,7 @@ SureRequest(n) ==
           : stm \in {stm \in publishedRequest :
                        n \in stm.to /\ (stm.by = n \/ PromisedRequest(stm))}}
 
-\* The Reply statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Reply statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesReply(n, i, mine, B2, x) ==
   {[by |-> i, mine |-> n \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedReply :
@@ -138,7 +138,7 @@ UsesReply(n, i, mine, B2, x) ==
                   /\ n \in stm.to \/ (~mine /\ (n \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Request statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Request statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesRequest(n, i, mine, B2, x) ==
   {[by |-> i, mine |-> n \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedRequest :
@@ -365,9 +365,9 @@ Next ==
   \/ \E self \in C \cup R : Crash(self)
 
 ------------------------------------------------------------------------------
-\* Fairness: what is owed does not stay owed for ever. What is owed of a step is a set that changes when the step is done.
+\* Fairness: no step stays pending for ever. The pending instances of a step are a set that changes when the step is taken.
 
-\* The instances of Accept that self owes.
+\* The instances of Accept that are pending at self.
 Owed_Accept(self) ==
   IF self \notin crashed
   THEN IF IsPositive(2 * f + 1)
@@ -386,7 +386,7 @@ Owed_Accept(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Assign that self owes.
+\* The instances of Assign that are pending at self.
 Owed_Assign(self) ==
   IF self \notin crashed /\ self = PRIMARY
   THEN UNION {{<<c, req>>
@@ -397,7 +397,7 @@ Owed_Assign(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Execute that self owes.
+\* The instances of Execute that are pending at self.
 Owed_Execute(self) ==
   IF self \notin crashed
   THEN UNION {UNION {LET order == [m |-> req, seqNo |-> executeSeqNo[self]]

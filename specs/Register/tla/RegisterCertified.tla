@@ -14,7 +14,7 @@ CONSTANTS
   Placements,        \* the sets of Byzantine principals that are tried
   AtMost_read,       \* how often each Reader.read may be called
   AtMost_write,      \* how often each Writer.write may be called
-  Ints,              \* the integers of inputs and liars
+  Ints,              \* the integers of inputs and Byzantine nodes
   MayLiePropose(_),  \* LIES Propose
   MayLieDone(_),     \* LIES Done
   ANYONE             \* the top of the auditor sets
@@ -76,36 +76,36 @@ ASSUME Cardinality(S) > 3 * f  \* RegisterCertified.mommie:12
 \* The sets of Byzantine principals that FAULTS allows.
 AllowedByz == {S2 \in SUBSET (S \cup W) : Cardinality(S2 \cap S) <= f}
 
-\* Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it.
+\* Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it.
 Decisive(S2, n) == IF Cardinality(S2 \cap byz) < n THEN S2 \ byz ELSE S2
 
 ------------------------------------------------------------------------------
-\* What inputs and liars range over.
+\* What inputs and Byzantine nodes range over.
 
-\* What a liar can say about Ask: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Ask: the universe of the MODEL, and what it saw.
 LiesAsk == [number : Ints] \cup {stm.rec : stm \in publishedAsk}  \* RegisterCertified.mommie:23
 
-\* What a liar can say about Done: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Done: the universe of the MODEL, and what it saw.
 LiesDone ==  \* RegisterCertified.mommie:22
   {lie \in [ts : Ints] : MayLieDone(lie)} \cup {stm.rec : stm \in publishedDone}
 
-\* What a liar can say about Write: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Write: the universe of the MODEL, and what it saw.
 LiesWrite ==  \* RegisterCertified.mommie:18
   [ts : Ints, v : Value] \cup {stm.rec : stm \in publishedWrite}
 
-\* What a liar can say about Endorse: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Endorse: the universe of the MODEL, and what it saw.
 LiesEndorse ==  \* RegisterCertified.mommie:20
   [w : LiesWrite] \cup {stm.rec : stm \in publishedEndorse}
 
-\* What a liar can say about Have: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Have: the universe of the MODEL, and what it saw.
 LiesHave ==  \* RegisterCertified.mommie:24
   [number : Ints, w : LiesWrite] \cup {stm.rec : stm \in publishedHave}
 
-\* What a liar can say about Propose: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Propose: the universe of the MODEL, and what it saw.
 LiesPropose ==  \* RegisterCertified.mommie:19
   {lie \in [w : LiesWrite] : MayLiePropose(lie)} \cup {stm.rec : stm \in publishedPropose}
 
-\* What a liar can say about Stored: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Stored: the universe of the MODEL, and what it saw.
 LiesStored ==  \* RegisterCertified.mommie:21
   [w : LiesWrite] \cup {stm.rec : stm \in publishedStored}
 

@@ -16,7 +16,7 @@ CONSTANTS
   Placements,     \* the sets of Byzantine principals that are tried
   AtMost_read,    \* how often each Reader.read may be called
   AtMost_write,   \* how often each Writer.write may be called
-  Ints,           \* the integers of inputs and liars
+  Ints,           \* the integers of inputs and Byzantine nodes
   MayLieDone(_),  \* LIES Done
   ANYONE          \* the top of the auditor sets
 
@@ -72,28 +72,28 @@ ASSUME Cardinality(S) > 3 * f  \* RegisterLyingWriter.mommie:11
 \* The sets of Byzantine principals that FAULTS allows.
 AllowedByz == {S2 \in SUBSET (S \cup W) : Cardinality(S2 \cap S) <= f}
 
-\* Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it.
+\* Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it.
 Decisive(S2, n) == IF Cardinality(S2 \cap byz) < n THEN S2 \ byz ELSE S2
 
 ------------------------------------------------------------------------------
-\* What inputs and liars range over.
+\* What inputs and Byzantine nodes range over.
 
-\* What a liar can say about Ask: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Ask: the universe of the MODEL, and what it saw.
 LiesAsk == [number : Ints] \cup {stm.rec : stm \in publishedAsk}  \* RegisterLyingWriter.mommie:20
 
-\* What a liar can say about Done: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Done: the universe of the MODEL, and what it saw.
 LiesDone ==  \* RegisterLyingWriter.mommie:19
   {lie \in [ts : Ints] : MayLieDone(lie)} \cup {stm.rec : stm \in publishedDone}
 
-\* What a liar can say about Write: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Write: the universe of the MODEL, and what it saw.
 LiesWrite ==  \* RegisterLyingWriter.mommie:17
   [ts : Ints, v : Value] \cup {stm.rec : stm \in publishedWrite}
 
-\* What a liar can say about Have: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Have: the universe of the MODEL, and what it saw.
 LiesHave ==  \* RegisterLyingWriter.mommie:21
   [number : Ints, w : LiesWrite] \cup {stm.rec : stm \in publishedHave}
 
-\* What a liar can say about Stored: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Stored: the universe of the MODEL, and what it saw.
 LiesStored ==  \* RegisterLyingWriter.mommie:18
   [w : LiesWrite] \cup {stm.rec : stm \in publishedStored}
 

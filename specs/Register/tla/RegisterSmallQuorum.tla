@@ -13,7 +13,7 @@ CONSTANTS
   Value,         \* TYPE Value
   AtMost_read,   \* how often each Reader.read may be called
   AtMost_write,  \* how often each Writer.write may be called
-  Ints,          \* the integers of inputs and liars
+  Ints,          \* the integers of inputs and Byzantine nodes
   ANYONE         \* the top of the auditor sets
 
 VARIABLES
@@ -69,27 +69,27 @@ ASSUME Cardinality(S) > 3 * f  \* RegisterSmallQuorum.mommie:11
 \* The sets of Byzantine principals that FAULTS allows.
 AllowedByz == {S2 \in SUBSET S : Cardinality(S2 \cap S) <= f}
 
-\* Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it.
+\* Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it.
 Decisive(S2, n) == IF Cardinality(S2 \cap byz) < n THEN S2 \ byz ELSE S2
 
 ------------------------------------------------------------------------------
-\* What inputs and liars range over.
+\* What inputs and Byzantine nodes range over.
 
-\* What a liar can say about Ask: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Ask: the universe of the MODEL, and what it saw.
 LiesAsk == [number : Ints] \cup {stm.rec : stm \in publishedAsk}  \* RegisterSmallQuorum.mommie:20
 
-\* What a liar can say about Done: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Done: the universe of the MODEL, and what it saw.
 LiesDone == [ts : Ints] \cup {stm.rec : stm \in publishedDone}  \* RegisterSmallQuorum.mommie:19
 
-\* What a liar can say about Write: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Write: the universe of the MODEL, and what it saw.
 LiesWrite ==  \* RegisterSmallQuorum.mommie:17
   [ts : Ints, v : Value] \cup {stm.rec : stm \in publishedWrite}
 
-\* What a liar can say about Have: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Have: the universe of the MODEL, and what it saw.
 LiesHave ==  \* RegisterSmallQuorum.mommie:21
   [number : Ints, w : LiesWrite] \cup {stm.rec : stm \in publishedHave}
 
-\* What a liar can say about Stored: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Stored: the universe of the MODEL, and what it saw.
 LiesStored ==  \* RegisterSmallQuorum.mommie:18
   [w : LiesWrite] \cup {stm.rec : stm \in publishedStored}
 

@@ -18,7 +18,7 @@ CONSTANTS
   Placements,     \* the sets of Byzantine principals that are tried
   AtMost_submit,  \* how often each Client.submit may be called
   AtMost_move,    \* how often each Operator.move may be called
-  Ints,           \* the integers of inputs and liars
+  Ints,           \* the integers of inputs and Byzantine nodes
   ANYONE          \* the top of the auditor sets
 
 VARIABLES
@@ -82,36 +82,36 @@ witnesses(e) == maxByzantine[e] + 1  \* Handover.mommie:47
 \* The sets of Byzantine principals that FAULTS allows.
 AllowedByz == SUBSET R
 
-\* Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it.
+\* Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it.
 Decisive(S, n) == IF Cardinality(S \cap byz) < n THEN S \ byz ELSE S
 
 ------------------------------------------------------------------------------
-\* What inputs and liars range over.
+\* What inputs and Byzantine nodes range over.
 
-\* What a liar can say about Answer: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Answer: the universe of the MODEL, and what it saw.
 LiesAnswer ==  \* Handover.mommie:36
   [from : E, client : C, stamp : Ints, position : Ints] \cup {stm.rec : stm \in publishedAnswer}
 
-\* What a liar can say about Call: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Call: the universe of the MODEL, and what it saw.
 LiesCall ==  \* Handover.mommie:30
   [client : C, stamp : Ints, since : Ints] \cup {stm.rec : stm \in publishedCall}
 
-\* What a liar can say about Loaded: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Loaded: the universe of the MODEL, and what it saw.
 LiesLoaded ==  \* Handover.mommie:40
   [from : E, step : Ints] \cup {stm.rec : stm \in publishedLoaded}
 
-\* What a liar can say about Move: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Move: the universe of the MODEL, and what it saw.
 LiesMove == [to : E] \cup {stm.rec : stm \in publishedMove}  \* Handover.mommie:35
 
-\* What a liar can say about State: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about State: the universe of the MODEL, and what it saw.
 LiesState ==  \* Handover.mommie:33
   [history : UpToOne(LiesCall), sessions : PartialMaps(C, Ints \X Ints), horizon : Ints]
 
-\* What a liar can say about Pinned: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Pinned: the universe of the MODEL, and what it saw.
 LiesPinned ==  \* Handover.mommie:38
   [from : E, to : E, step : Ints, state : LiesState] \cup {stm.rec : stm \in publishedPinned}
 
-\* What a liar can say about Sealed: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Sealed: the universe of the MODEL, and what it saw.
 LiesSealed ==  \* Handover.mommie:42
   [from : E, to : E, step : Ints] \cup {stm.rec : stm \in publishedSealed}
 
@@ -154,7 +154,7 @@ SentSealed(n, i2) ==
   THEN LiesSealed
   ELSE {stm.rec : stm \in {stm \in publishedSealed : stm.by = i2 /\ n \in stm.to}}
 
-\* The Pinned records that this pattern has to try; a liar's are built field by field.
+\* The Pinned records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates1_Pinned(by, self) ==  \* Handover.mommie:140
   IF by \notin byz
   THEN SentPinned(self, by)

@@ -19,7 +19,7 @@ CONSTANTS
   CrashPlacements(_),  \* the sets of principals that may crash that are tried
   AtMost_submit,       \* how often each Client.submit may be called
   AtMost_move,         \* how often each Operator.move may be called
-  Ints,                \* the integers of inputs and liars
+  Ints,                \* the integers of inputs and Byzantine nodes
   ANYONE               \* the top of the auditor sets
 
 VARIABLES
@@ -115,36 +115,36 @@ AllowedByz == SUBSET R
 \* The sets of principals that FAULTS allows to crash.
 AllowedCrashes(A) == SUBSET ((E \cup O \cup C) \ A)
 
-\* Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it.
+\* Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it.
 Decisive(S, n) == IF Cardinality(S \cap byz) < n THEN S \ byz ELSE S
 
 ------------------------------------------------------------------------------
-\* What inputs and liars range over.
+\* What inputs and Byzantine nodes range over.
 
-\* What a liar can say about Answer: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Answer: the universe of the MODEL, and what it saw.
 LiesAnswer ==  \* Handover.mommie:36
   [from : E, client : C, stamp : Ints, position : Ints] \cup {stm.rec : stm \in publishedAnswer}
 
-\* What a liar can say about Call: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Call: the universe of the MODEL, and what it saw.
 LiesCall ==  \* Handover.mommie:30
   [client : C, stamp : Ints, since : Ints] \cup {stm.rec : stm \in publishedCall}
 
-\* What a liar can say about Loaded: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Loaded: the universe of the MODEL, and what it saw.
 LiesLoaded ==  \* Handover.mommie:40
   [from : E, step : Ints] \cup {stm.rec : stm \in publishedLoaded}
 
-\* What a liar can say about Move: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Move: the universe of the MODEL, and what it saw.
 LiesMove == [to : E] \cup {stm.rec : stm \in publishedMove}  \* Handover.mommie:35
 
-\* What a liar can say about State: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about State: the universe of the MODEL, and what it saw.
 LiesState ==  \* Handover.mommie:33
   [history : UpToOne(LiesCall), sessions : PartialMaps(C, Ints \X Ints), horizon : Ints]
 
-\* What a liar can say about Pinned: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Pinned: the universe of the MODEL, and what it saw.
 LiesPinned ==  \* Handover.mommie:38
   [from : E, to : E, step : Ints, state : LiesState] \cup {stm.rec : stm \in publishedPinned}
 
-\* What a liar can say about Sealed: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Sealed: the universe of the MODEL, and what it saw.
 LiesSealed ==  \* Handover.mommie:42
   [from : E, to : E, step : Ints] \cup {stm.rec : stm \in publishedSealed}
 
@@ -295,7 +295,7 @@ SureSealed_(n) ==
   \cup {[by |-> stm.by, mine |-> TRUE, aud |-> stm.aud, rec |-> stm.rec]
           : stm \in {stm \in publishedSealed : n \in stm.to /\ (stm.by = n \/ PromisedSealed(stm))}}
 
-\* The Answer statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Answer statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesAnswer(n, i, mine, B2, x2) ==
   IF i \in byz
   THEN IF mine \/ n \in B2 \/ ANYONE \in B2
@@ -309,7 +309,7 @@ UsesAnswer(n, i, mine, B2, x2) ==
                        /\ n \in stm.to \/ (~mine /\ (n \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Call statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Call statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesCall(n, i, mine, B2, x2) ==
   IF i \in byz
   THEN IF mine \/ n \in B2 \/ ANYONE \in B2
@@ -323,7 +323,7 @@ UsesCall(n, i, mine, B2, x2) ==
                        /\ n \in stm.to \/ (~mine /\ (n \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Loaded statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Loaded statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesLoaded(n, i, mine, B2, x2) ==
   IF i \in byz
   THEN IF mine \/ n \in B2 \/ ANYONE \in B2
@@ -337,7 +337,7 @@ UsesLoaded(n, i, mine, B2, x2) ==
                        /\ n \in stm.to \/ (~mine /\ (n \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Move statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Move statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesMove(n, i, mine, B2, x2) ==
   IF i \in byz
   THEN IF mine \/ n \in B2 \/ ANYONE \in B2
@@ -351,7 +351,7 @@ UsesMove(n, i, mine, B2, x2) ==
                        /\ n \in stm.to \/ (~mine /\ (n \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Pinned statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Pinned statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesPinned(n, i, mine, B2, x2) ==
   IF i \in byz
   THEN IF mine \/ n \in B2 \/ ANYONE \in B2
@@ -365,7 +365,7 @@ UsesPinned(n, i, mine, B2, x2) ==
                        /\ n \in stm.to \/ (~mine /\ (n \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Sealed statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Sealed statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesSealed(n, i, mine, B2, x2) ==
   IF i \in byz
   THEN IF mine \/ n \in B2 \/ ANYONE \in B2
@@ -379,7 +379,7 @@ UsesSealed(n, i, mine, B2, x2) ==
                        /\ n \in stm.to \/ (~mine /\ (n \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Pinned records that this pattern has to try; a liar's are built field by field.
+\* The Pinned records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates1_Pinned(by, self) ==  \* Handover.mommie:140
   IF by \notin byz
   THEN SentPinned(self, by)
@@ -1088,13 +1088,13 @@ Next ==
   \/ \E self \in O \cup E \cup R \cup C : Crash(self)
 
 ------------------------------------------------------------------------------
-\* Fairness: what is owed does not stay owed for ever. What is owed of a step is a set that changes when the step is done.
+\* Fairness: no step stays pending for ever. The pending instances of a step are a set that changes when the step is taken.
 
 \* Whether INIT is still to run.
 Owed_StartEpoch(self) ==
   IF self \notin byz /\ self \notin crashed /\ ~started_Epoch[self] THEN TRUE ELSE FALSE
 
-\* The instances of Execute that self owes.
+\* The instances of Execute that are pending at self.
 Owed_Execute(self) ==
   IF self \notin byz /\ self \notin crashed /\ started_Epoch[self] /\ phase[self] = "Serving"
   THEN UNION {{<<c, q>>
@@ -1108,7 +1108,7 @@ Owed_Execute(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Evict that self owes.
+\* The instances of Evict that are pending at self.
 Owed_Evict(self) ==
   IF /\ self \notin byz
      /\ self \notin crashed
@@ -1121,7 +1121,7 @@ Owed_Evict(self) ==
                            <<lastUse>> \notin fired_Evict[self]}}
   ELSE {}
 
-\* The instances of Propose that self owes.
+\* The instances of Propose that are pending at self.
 Owed_Propose(self) ==
   IF self \notin byz /\ self \notin crashed /\ started_Epoch[self] /\ phase[self] = "Serving"
   THEN UNION {{<<o, m>>
@@ -1131,7 +1131,7 @@ Owed_Propose(self) ==
                 : o \in O}
   ELSE {}
 
-\* The instances of Copy that self owes.
+\* The instances of Copy that are pending at self.
 Owed_Copy(self) ==
   IF /\ self \notin byz
      /\ self \notin crashed
@@ -1161,7 +1161,7 @@ Owed_Copy(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Freeze that self owes.
+\* The instances of Freeze that are pending at self.
 Owed_Freeze(self) ==
   IF /\ self \notin byz
      /\ self \notin crashed
@@ -1191,7 +1191,7 @@ Owed_Freeze(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Thaw that self owes.
+\* The instances of Thaw that are pending at self.
 Owed_Thaw(self) ==
   IF self \notin byz /\ self \notin crashed /\ started_Epoch[self] /\ phase[self] = "Paused"
   THEN {<<attempt>>
@@ -1199,7 +1199,7 @@ Owed_Thaw(self) ==
                            <<attempt>> \notin fired_Thaw[self]}}
   ELSE {}
 
-\* The instances of Load that self owes.
+\* The instances of Load that are pending at self.
 Owed_Load(self) ==
   IF self \notin byz /\ self \notin crashed /\ started_Epoch[self] /\ phase[self] = "Staging"
   THEN IF members[parent[self]] = members[parent[self]]
@@ -1224,7 +1224,7 @@ Owed_Load(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Seal that self owes.
+\* The instances of Seal that are pending at self.
 Owed_Seal(self) ==
   IF self \notin byz /\ self \notin crashed /\ started_Epoch[self] /\ phase[self] = "Paused"
   THEN IF members[next[self]] = members[next[self]]
@@ -1248,7 +1248,7 @@ Owed_Seal(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Open that self owes.
+\* The instances of Open that are pending at self.
 Owed_Open(self) ==
   IF self \notin byz /\ self \notin crashed /\ started_Epoch[self] /\ phase[self] = "Staging"
   THEN IF members[parent[self]] = members[parent[self]]
@@ -1273,7 +1273,7 @@ Owed_Open(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Reply that self owes.
+\* The instances of Reply that are pending at self.
 Owed_Reply(self) ==
   IF self \notin byz /\ self \notin crashed
   THEN UNION {{<<e, x>>
@@ -1283,7 +1283,7 @@ Owed_Reply(self) ==
                 : e \in E}
   ELSE {}
 
-\* The instances of SignPinned that self owes.
+\* The instances of SignPinned that are pending at self.
 Owed_SignPinned(self) ==
   IF self \notin byz /\ self \notin crashed
   THEN UNION {{<<e, x>>
@@ -1293,7 +1293,7 @@ Owed_SignPinned(self) ==
                 : e \in E}
   ELSE {}
 
-\* The instances of SignLoaded that self owes.
+\* The instances of SignLoaded that are pending at self.
 Owed_SignLoaded(self) ==
   IF self \notin byz /\ self \notin crashed
   THEN UNION {{<<e, x>>
@@ -1303,7 +1303,7 @@ Owed_SignLoaded(self) ==
                 : e \in E}
   ELSE {}
 
-\* The instances of SignSealed that self owes.
+\* The instances of SignSealed that are pending at self.
 Owed_SignSealed(self) ==
   IF self \notin byz /\ self \notin crashed
   THEN UNION {{<<e, x>>
@@ -1313,7 +1313,7 @@ Owed_SignSealed(self) ==
                 : e \in E}
   ELSE {}
 
-\* The instances of Accept that self owes.
+\* The instances of Accept that are pending at self.
 Owed_Accept(self) ==
   IF self \notin byz /\ self \notin crashed /\ completed[self] < issued[self]
   THEN IF members[epoch[self]] = members[epoch[self]]
@@ -1339,7 +1339,7 @@ Owed_Accept(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Follow that self owes.
+\* The instances of Follow that are pending at self.
 Owed_Follow(self) ==
   IF self \notin byz /\ self \notin crashed
   THEN IF members[epoch[self]] = members[epoch[self]]

@@ -49,7 +49,7 @@ MC_MayLieYield(lie4) == TRUE
 
 MC_MayLieViewChange(lie5) == TRUE
 
-\* BOUND. Where it cuts, TLC says so, and finding no error does not mean that the property holds.
+\* BOUND. If it cuts, TLC says so, and finding no error does not mean that the property holds.
 Bound ==
   IF \A self2 \in R \ byz : suspected[self2] < 0 /\ (self2 = r2 \/ forwarded[self2] = <<>>)
   THEN TRUE

@@ -57,7 +57,7 @@ MC_MayLieYield(lie4) == TRUE
 
 MC_MayLieViewChange(lie5) == TRUE
 
-\* BOUND. Where it cuts, TLC says so, and finding no error does not mean that the property holds.
+\* BOUND. If it cuts, TLC says so, and finding no error does not mean that the property holds.
 Bound == IF \A self2 \in R \ byz : view[self2] = 0 THEN TRUE ELSE ~PrintT("BOUND cuts")
 
 MC_Calm == TRUE => Calm

@@ -52,7 +52,7 @@ MC_MayLieYield(lie4) == FALSE
 \* LIES ViewChange
 MC_MayLieViewChange(lie5) == FALSE
 
-\* BOUND. Where it cuts, TLC says so, and finding no error does not mean that the property holds.
+\* BOUND. If it cuts, TLC says so, and finding no error does not mean that the property holds.
 Bound ==
   IF \A self2 \in R \ byz : view[self2] = 0 \/ forwarded[self2] = <<>>
   THEN TRUE

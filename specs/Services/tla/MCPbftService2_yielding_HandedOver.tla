@@ -50,7 +50,7 @@ MC_MayLieYield(lie4) == TRUE
 \* LIES ViewChange
 MC_MayLieViewChange(lie5) == FALSE
 
-\* BOUND. Where it cuts, TLC says so, and finding no error does not mean that the property holds.
+\* BOUND. If it cuts, TLC says so, and finding no error does not mean that the property holds.
 Bound ==
   IF \A self2 \in R \ byz :
        forwarded[self2] = <<>> /\ backoff[self2] = 1 /\ horizon[self2] = stable[self2]

@@ -51,7 +51,7 @@ MC_MayLieViewChange(lie4) == TRUE
 
 MC_MayLieNewView(lie5) == TRUE
 
-\* BOUND. Where it cuts, TLC says so, and finding no error does not mean that the property holds.
+\* BOUND. If it cuts, TLC says so, and finding no error does not mean that the property holds.
 Bound == IF \A self \in R \ byz : suspected[self] < 0 THEN TRUE ELSE ~PrintT("BOUND cuts")
 
 MC_Answered == TRUE => Answered

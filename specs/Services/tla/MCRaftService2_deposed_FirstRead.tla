@@ -44,7 +44,7 @@ MC_CrashPlacements == {{r2}}
 
 MC_Interpretations == {"free"}
 
-\* FirstRead. The other part is false; with it TLC searches whole runs, where it would end at a part of one.
+\* FirstRead. The other part is false; with it TLC searches whole runs, instead of stopping at a part of one.
 MC_FirstRead == FirstRead \/ <>(vars # vars)
 
 ==============================================================================

@@ -44,7 +44,7 @@ MC_CrashPlacements == {{}}
 
 MC_Interpretations == {"free"}
 
-\* Answered. The other part is false; with it TLC searches whole runs, where it would end at a part of one.
+\* Answered. The other part is false; with it TLC searches whole runs, instead of stopping at a part of one.
 MC_Answered == Answered \/ <>(vars # vars)
 
 ==============================================================================

@@ -17,7 +17,7 @@ CONSTANTS
   Placements,                    \* the sets of Byzantine principals that are tried
   Interpretations,               \* the interpretations of EXTERNs that are tried
   AtMost_submit,                 \* how often each Client.submit may be called
-  Ints,                          \* the integers of inputs and liars
+  Ints,                          \* the integers of inputs and Byzantine nodes
   AppState1,                     \* a value of AppState in the adversarial interpretation
   Result1,                       \* a value of Result in the adversarial interpretation
   AppState2,                     \* a value of AppState in the adversarial interpretation
@@ -155,15 +155,15 @@ ASSUME batchSize >= 1 /\ pipeline >= 1 /\ period >= 1 /\ window >= period /\ max
 \* The sets of Byzantine principals that FAULTS allows.
 AllowedByz == {S \in SUBSET (R \cup C) : Cardinality(S \cap R) <= f}
 
-\* Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it.
+\* Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it.
 Decisive(S, n2) == IF Cardinality(S \cap byz) < n2 THEN S \ byz ELSE S
 
 Principals == C \cup R
 
 ------------------------------------------------------------------------------
-\* What inputs and liars range over.
+\* What inputs and Byzantine nodes range over.
 
-\* The values of AppState that a liar can name.
+\* The values of AppState that a Byzantine node can name.
 AppStateLies ==
   {junkAppState}
   \cup (UNION {{<<"snapshot", SubSeq(history[self], 1, k2 - 1), args>>
@@ -172,7 +172,7 @@ AppStateLies ==
         \cup {<<"snapshot", Append(call[2], <<call[1], call[3]>>), args>>
                 : call \in UNION {answered_[self] : self \in R \ byz}, args \in {<<>>}})
 
-\* The values of Result that a liar can name.
+\* The values of Result that a Byzantine node can name.
 ResultLies ==
   IF externs = "free"
   THEN {junkResult}
@@ -182,7 +182,7 @@ ResultLies ==
        \cup {call \in UNION {answered_[self] : self \in R \ byz} : call[1] \in {"execute"}}
   ELSE {Result1, Result2}
 
-\* What a liar can say about Checkpoint: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Checkpoint: the universe of the MODEL, and what it saw.
 LiesCheckpoint ==  \* PbftService.mommie:41
   {lie \in [n : Ints,
             app : AppStateLies,
@@ -192,40 +192,40 @@ LiesCheckpoint ==  \* PbftService.mommie:41
      MayLieCheckpoint(lie)}
   \cup {stm.rec : stm \in publishedCheckpoint}
 
-\* What a liar can say about Request: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Request: the universe of the MODEL, and what it saw.
 LiesRequest ==  \* PbftService.mommie:33
   {lie \in [client : C, stamp : Ints, op : Op] : MayLieRequest(lie)}
   \cup {stm.rec : stm \in publishedRequest}
 
-\* What a liar can say about Commit: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Commit: the universe of the MODEL, and what it saw.
 LiesCommit ==  \* PbftService.mommie:39
   [v : Ints, n : Ints, batch : UpToOne(LiesRequest)] \cup {stm.rec : stm \in publishedCommit}
 
-\* What a liar can say about Forward: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Forward: the universe of the MODEL, and what it saw.
 LiesForward ==  \* PbftService.mommie:36
   [v : Ints, client : C, stamp : Ints] \cup {stm.rec : stm \in publishedForward}
 
-\* What a liar can say about NewView: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about NewView: the universe of the MODEL, and what it saw.
 LiesNewView ==  \* PbftService.mommie:49
   {lie \in [v : Ints, locked : PartialMaps(Ints, Ints)] : MayLieNewView(lie)}
   \cup {stm.rec : stm \in publishedNewView}
 
-\* What a liar can say about Prepare: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Prepare: the universe of the MODEL, and what it saw.
 LiesPrepare ==  \* PbftService.mommie:38
   {lie \in [v : Ints, n : Ints, batch : UpToOne(LiesRequest)] : MayLiePrepare(lie)}
   \cup {stm.rec : stm \in publishedPrepare}
 
-\* What a liar can say about Reply: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Reply: the universe of the MODEL, and what it saw.
 LiesReply ==  \* PbftService.mommie:34
   [client : C, stamp : Ints, res : ResultLies] \cup {stm.rec : stm \in publishedReply}
 
-\* What a liar can say about Stable: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Stable: the universe of the MODEL, and what it saw.
 LiesStable == [n : Ints] \cup {stm.rec : stm \in publishedStable}  \* PbftService.mommie:43
 
-\* What a liar can say about Suspect: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Suspect: the universe of the MODEL, and what it saw.
 LiesSuspect == [v : Ints] \cup {stm.rec : stm \in publishedSuspect}  \* PbftService.mommie:45
 
-\* What a liar can say about ViewChange: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about ViewChange: the universe of the MODEL, and what it saw.
 LiesViewChange ==  \* PbftService.mommie:47
   {lie \in [v : Ints, stable : Ints, prepared : PartialMaps(Ints, Ints)] : MayLieViewChange(lie)}
   \cup {stm.rec : stm \in publishedViewChange}
@@ -352,7 +352,7 @@ SentViewChangeAudited(n2, i2, B) ==
           : stm \in {stm \in publishedViewChange :
                        stm.by = i2 /\ n2 \in stm.to /\ Covers(stm.aud, B)}}
 
-\* The Prepare records that this pattern has to try; a liar's are built field by field.
+\* The Prepare records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates1_Prepare(by, k, self, w) ==  \* PbftService.mommie:153
   IF by \notin byz
   THEN SeenPrepareAudited(self, by, R)
@@ -366,7 +366,7 @@ Candidates1_Prepare(by, k, self, w) ==  \* PbftService.mommie:153
               MayLiePrepare(lie)}
            \cup {stm.rec : stm \in publishedPrepare}
 
-\* The Prepare records that this pattern has to try; a liar's are built field by field.
+\* The Prepare records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates2_Prepare(by, self) ==  \* PbftService.mommie:239
   IF by \notin byz
   THEN SentPrepareAudited(self, by, R)
@@ -380,7 +380,7 @@ Candidates2_Prepare(by, self) ==  \* PbftService.mommie:239
               MayLiePrepare(lie)}
            \cup {stm.rec : stm \in publishedPrepare}
 
-\* The Prepare records that this pattern has to try; a liar's are built field by field.
+\* The Prepare records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates3_Prepare(by2, self) ==  \* PbftService.mommie:385
   IF by2 \notin byz
   THEN SeenPrepare(self, by2)
@@ -395,7 +395,7 @@ Candidates3_Prepare(by2, self) ==  \* PbftService.mommie:385
               MayLiePrepare(lie)}
            \cup {stm.rec : stm \in publishedPrepare}
 
-\* The Prepare records that this pattern has to try; a liar's are built field by field.
+\* The Prepare records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates4_Prepare(by2, k, self, w_prepared) ==  \* PbftService.mommie:153
   IF by2 \notin byz
   THEN SeenPrepareAudited(self, by2, R)
@@ -409,7 +409,7 @@ Candidates4_Prepare(by2, k, self, w_prepared) ==  \* PbftService.mommie:153
               MayLiePrepare(lie)}
            \cup {stm.rec : stm \in publishedPrepare}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates5_ViewChange(by, self) ==  \* PbftService.mommie:390
   IF by \notin byz
   THEN SentViewChangeAudited(self, by, R)
@@ -439,7 +439,7 @@ Candidates5_ViewChange(by, self) ==  \* PbftService.mommie:390
               MayLieViewChange(lie2)}
            \cup {stm2.rec : stm2 \in publishedViewChange}
 
-\* The ViewChange records that this pattern has to try; a liar's are built field by field.
+\* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
 Candidates6_ViewChange(by2, nv, self) ==  \* PbftService.mommie:407
   IF by2 \notin byz
   THEN SeenViewChangeAudited(self, by2, {self})

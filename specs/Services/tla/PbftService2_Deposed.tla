@@ -20,7 +20,7 @@ CONSTANTS
   Interpretations,      \* the interpretations of EXTERNs that are tried
   AtMost_submit,        \* how often each Client.submit may be called
   AtMost_transfer(_),   \* how often each Replica.transfer may be called
-  Ints,                 \* the integers of inputs and liars
+  Ints,                 \* the integers of inputs and Byzantine nodes
   AppState1,            \* a value of AppState in the adversarial interpretation
   Result1,              \* a value of Result in the adversarial interpretation
   AppState2,            \* a value of AppState in the adversarial interpretation
@@ -219,15 +219,15 @@ ASSUME /\ batchSize >= 1
 \* The sets of Byzantine principals that FAULTS allows.
 AllowedByz == {S \in SUBSET (R \cup C) : Cardinality(S \cap R) <= f}
 
-\* Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it.
+\* Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it.
 Decisive(S, n2) == IF Cardinality(S \cap byz) < n2 THEN S \ byz ELSE S
 
 Principals == C \cup R
 
 ------------------------------------------------------------------------------
-\* What inputs and liars range over.
+\* What inputs and Byzantine nodes range over.
 
-\* The values of AppState that a liar can name.
+\* The values of AppState that a Byzantine node can name.
 AppStateLies ==
   {junkAppState}
   \cup (UNION {{<<"snapshot", SubSeq(history[self], 1, k2 - 1), args>>
@@ -236,7 +236,7 @@ AppStateLies ==
         \cup {<<"snapshot", Append(call[2], <<call[1], call[3]>>), args>>
                 : call \in UNION {answered_[self] : self \in R \ byz}, args \in {<<>>}})
 
-\* The values of Result that a liar can name.
+\* The values of Result that a Byzantine node can name.
 ResultLies ==
   IF externs = "free"
   THEN {junkResult}
@@ -246,7 +246,7 @@ ResultLies ==
        \cup {call \in UNION {answered_[self] : self \in R \ byz} : call[1] \in {"execute"}}
   ELSE {Result1, Result2}
 
-\* What a liar can say about Checkpoint: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Checkpoint: the universe of the MODEL, and what it saw.
 LiesCheckpoint ==  \* PbftService2.mommie:45
   [n : Ints,
    app : AppStateLies,
@@ -255,41 +255,41 @@ LiesCheckpoint ==  \* PbftService2.mommie:45
    unsaved : Ints]
   \cup {stm.rec : stm \in publishedCheckpoint}
 
-\* What a liar can say about Request: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Request: the universe of the MODEL, and what it saw.
 LiesRequest ==  \* PbftService2.mommie:37
   {lie \in [client : C, stamp : Ints, op : Op] : MayLieRequest(lie)}
   \cup {stm.rec : stm \in publishedRequest}
 
-\* What a liar can say about Commit: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Commit: the universe of the MODEL, and what it saw.
 LiesCommit ==  \* PbftService2.mommie:43
   [v : Ints, n : Ints, batch : UpToOne(LiesRequest)] \cup {stm.rec : stm \in publishedCommit}
 
-\* What a liar can say about NewView: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about NewView: the universe of the MODEL, and what it saw.
 LiesNewView ==  \* PbftService2.mommie:55
   [v : Ints, locked : PartialMaps(Ints, Ints)] \cup {stm.rec : stm \in publishedNewView}
 
-\* What a liar can say about Prepare: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Prepare: the universe of the MODEL, and what it saw.
 LiesPrepare ==  \* PbftService2.mommie:42
   {lie \in [v : Ints, n : Ints, batch : UpToOne(LiesRequest)] : MayLiePrepare(lie)}
   \cup {stm.rec : stm \in publishedPrepare}
 
-\* What a liar can say about Reply: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Reply: the universe of the MODEL, and what it saw.
 LiesReply ==  \* PbftService2.mommie:38
   [client : C, stamp : Ints, res : ResultLies] \cup {stm.rec : stm \in publishedReply}
 
-\* What a liar can say about Stable: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Stable: the universe of the MODEL, and what it saw.
 LiesStable ==  \* PbftService2.mommie:47
   {lie \in [n : Ints] : MayLieStable(lie)} \cup {stm.rec : stm \in publishedStable}
 
-\* What a liar can say about Suspect: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Suspect: the universe of the MODEL, and what it saw.
 LiesSuspect == [v : Ints] \cup {stm.rec : stm \in publishedSuspect}  \* PbftService2.mommie:49
 
-\* What a liar can say about ViewChange: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about ViewChange: the universe of the MODEL, and what it saw.
 LiesViewChange ==  \* PbftService2.mommie:53
   {lie \in [v : Ints, stable : Ints, prepared : PartialMaps(Ints, Ints)] : MayLieViewChange(lie)}
   \cup {stm.rec : stm \in publishedViewChange}
 
-\* What a liar can say about Yield: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Yield: the universe of the MODEL, and what it saw.
 LiesYield ==  \* PbftService2.mommie:51
   {lie \in [v : Ints, n : Ints] : MayLieYield(lie)} \cup {stm.rec : stm \in publishedYield}
 
@@ -384,7 +384,7 @@ CitedRequest(n2) ==
 CitedViewChange(n2) ==
   {citation.stm : citation \in {citation \in citedViewChangeByNewView : citation.to = n2}}
 
-\* The Prepare statements that can come to n, a liar's in the forms that n asks for.
+\* The Prepare statements that can come to n, a Byzantine node's in the forms that n asks for.
 OfferedPrepare(n2) ==
   AsHeldBy(n2, publishedPrepare)
   \cup {[by |-> i2, mine |-> TRUE, aud |-> R, rec |-> x] : i2 \in byz, x \in LiesPrepare}
@@ -394,7 +394,7 @@ OfferedPrepare(n2) ==
              \cup {[by |-> i2, mine |-> FALSE, aud |-> R \cup {n2}, rec |-> x]
                      : i2 \in byz, x \in LiesPrepare})
 
-\* The Request statements that can come to n, a liar's in the forms that n asks for.
+\* The Request statements that can come to n, a Byzantine node's in the forms that n asks for.
 OfferedRequest(n2) ==
   AsHeldBy(n2, publishedRequest)
   \cup (IF n2 \in R
@@ -408,7 +408,7 @@ OfferedRequest(n2) ==
              \cup {[by |-> i2, mine |-> FALSE, aud |-> {n2} \cup {n2}, rec |-> x]
                      : i2 \in byz, x \in LiesRequest})
 
-\* The ViewChange statements that can come to n, a liar's in the forms that n asks for.
+\* The ViewChange statements that can come to n, a Byzantine node's in the forms that n asks for.
 OfferedViewChange(n2) ==
   AsHeldBy(n2, publishedViewChange)
   \cup {[by |-> i2, mine |-> TRUE, aud |-> R, rec |-> x] : i2 \in byz, x \in LiesViewChange}
@@ -430,7 +430,7 @@ OwnStatements(n2, S) ==
   {[by |-> n2, mine |-> TRUE, aud |-> stm.aud, rec |-> stm.rec]
      : stm \in {stm \in S : stm.by = n2 /\ n2 \in stm.to}}
 
-\* What stays retired when S is published: if its issuer had retired it, it is sent to everyone again.
+\* What stays retired when S is published: if its issuer had retired it, it is retransmitted to everyone.
 Republished(retired, S) ==
   IF [at |-> S.by, stm |-> S] \in retired THEN {r5 \in retired : r5.stm # S} ELSE retired
 
@@ -569,7 +569,7 @@ SureYield(n2) ==
                        /\ [at |-> stm.by, stm |-> stm] \notin retiredYield
                        /\ [at |-> n2, stm |-> stm] \notin retiredYield}}
 
-\* The Checkpoint statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Checkpoint statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesCheckpoint(n2, i2, mine, B2, x) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -583,7 +583,7 @@ UsesCheckpoint(n2, i2, mine, B2, x) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Commit statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Commit statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesCommit(n2, i2, mine, B2, x) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -597,7 +597,7 @@ UsesCommit(n2, i2, mine, B2, x) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The NewView statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The NewView statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesNewView(n2, i2, mine, B2, x) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -611,7 +611,7 @@ UsesNewView(n2, i2, mine, B2, x) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Reply statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Reply statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesReply(n2, i2, mine, B2, x) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -625,7 +625,7 @@ UsesReply(n2, i2, mine, B2, x) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Stable statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Stable statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesStable(n2, i2, mine, B2, x) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -639,7 +639,7 @@ UsesStable(n2, i2, mine, B2, x) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Suspect statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Suspect statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesSuspect(n2, i2, mine, B2, x) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -653,7 +653,7 @@ UsesSuspect(n2, i2, mine, B2, x) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Yield statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Yield statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesYield(n2, i2, mine, B2, x) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -3239,7 +3239,7 @@ Reprepare(self) ==  \* PbftService2.mommie:496
                              publishedNewView>>
   /\ Advance
 
-\* Transfer, where nothing that is promised and has not arrived would have prevented it.
+\* Transfer, if nothing that is promised and has not arrived would have prevented it.
 Timely_Transfer(self) ==  \* PbftService2.mommie:347
   /\ (stage = 0 \/ <<stage, self>> \in {}) = TRUE
   /\ self \notin byz
@@ -3422,7 +3422,7 @@ Timely_Transfer(self) ==  \* PbftService2.mommie:347
                                         publishedNewView>>
   /\ Advance
 
-\* DropBacklog, where nothing that is promised and has not arrived would have prevented it.
+\* DropBacklog, if nothing that is promised and has not arrived would have prevented it.
 Timely_DropBacklog(self) ==  \* PbftService2.mommie:372
   /\ (stage = 0 \/ <<stage, self>> \in {}) = TRUE
   /\ self \notin byz
@@ -3516,7 +3516,7 @@ Timely_DropBacklog(self) ==  \* PbftService2.mommie:372
                              publishedNewView>>
   /\ Advance
 
-\* ForwardRequest, where nothing that is promised and has not arrived would have prevented it.
+\* ForwardRequest, if nothing that is promised and has not arrived would have prevented it.
 Timely_ForwardRequest(self) ==  \* PbftService2.mommie:381
   /\ (stage = 0 \/ <<stage, self>> \in {}) = TRUE
   /\ self \notin byz
@@ -3589,7 +3589,7 @@ Timely_ForwardRequest(self) ==  \* PbftService2.mommie:381
                                     publishedNewView>>
   /\ Advance
 
-\* RequestTimeout, where nothing that is promised and has not arrived would have prevented it.
+\* RequestTimeout, if nothing that is promised and has not arrived would have prevented it.
 Timely_RequestTimeout(self) ==  \* PbftService2.mommie:393
   /\ (stage = 0 \/ <<stage, self>> \in {}) = TRUE
   /\ self \notin byz
@@ -3669,7 +3669,7 @@ Timely_RequestTimeout(self) ==  \* PbftService2.mommie:393
                                     publishedNewView>>
   /\ Advance
 
-\* SlotTimeout, where nothing that is promised and has not arrived would have prevented it.
+\* SlotTimeout, if nothing that is promised and has not arrived would have prevented it.
 Timely_SlotTimeout(self) ==  \* PbftService2.mommie:405
   /\ (stage = 0 \/ <<stage, self>> \in {}) = TRUE
   /\ self \notin byz
@@ -3738,7 +3738,7 @@ Timely_SlotTimeout(self) ==  \* PbftService2.mommie:405
                              publishedNewView>>
   /\ Advance
 
-\* NewViewTimeout, where nothing that is promised and has not arrived would have prevented it.
+\* NewViewTimeout, if nothing that is promised and has not arrived would have prevented it.
 Timely_NewViewTimeout(self) ==  \* PbftService2.mommie:415
   /\ (stage = 0 \/ <<stage, self>> \in {}) = TRUE
   /\ self \notin byz
@@ -3805,7 +3805,7 @@ Timely_NewViewTimeout(self) ==  \* PbftService2.mommie:415
                              publishedNewView>>
   /\ Advance
 
-\* Leave, where nothing that is promised and has not arrived would have prevented it.
+\* Leave, if nothing that is promised and has not arrived would have prevented it.
 Timely_Leave(self) ==  \* PbftService2.mommie:434
   /\ (stage = 0 \/ <<stage, self>> \in {}) = TRUE
   /\ self \notin byz
@@ -4130,7 +4130,7 @@ ArriveViewChange(self) ==
 ------------------------------------------------------------------------------
 \* TIMELY: timeouts wait until the system is idle.
 
-\* The instances of Accept that self owes once what is promised has arrived.
+\* The instances of Accept that are pending at self once what is promised has arrived.
 Work_Accept(self) ==
   IF self \notin byz /\ started_Client[self]
   THEN IF IsPositive(f + 1)
@@ -4150,7 +4150,7 @@ Work_Accept(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Enqueue that self owes once what is promised has arrived.
+\* The instances of Enqueue that are pending at self once what is promised has arrived.
 Work_Enqueue(self) ==
   IF self \notin byz
   THEN UNION {UNION {{<<c, q, v>>
@@ -4168,7 +4168,7 @@ Work_Enqueue(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Propose that self owes once what is promised has arrived.
+\* The instances of Propose that are pending at self once what is promised has arrived.
 Work_Propose(self) ==
   IF /\ self \notin byz
      /\ Len(queue[self]) > 0
@@ -4180,7 +4180,7 @@ Work_Propose(self) ==
   THEN {<<k>> : k \in {votes[self]}}
   ELSE {}
 
-\* The instances of AcceptProposal that self owes once what is promised has arrived.
+\* The instances of AcceptProposal that are pending at self once what is promised has arrived.
 Work_AcceptProposal(self) ==
   IF self \notin byz
   THEN UNION {{<<p, k>>
@@ -4205,7 +4205,7 @@ Work_AcceptProposal(self) ==
                                                      /\ Covers(stm2.aud, R)}}}}
   ELSE {}
 
-\* The instances of Second that self owes once what is promised has arrived.
+\* The instances of Second that are pending at self once what is promised has arrived.
 Work_Second(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -4234,7 +4234,7 @@ Work_Second(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Prepared that self owes once what is promised has arrived.
+\* The instances of Prepared that are pending at self once what is promised has arrived.
 Work_Prepared(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -4258,7 +4258,7 @@ Work_Prepared(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Execute that self owes once what is promised has arrived.
+\* The instances of Execute that are pending at self once what is promised has arrived.
 Work_Execute(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -4279,7 +4279,7 @@ Work_Execute(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Stabilise that self owes once what is promised has arrived.
+\* The instances of Stabilise that are pending at self once what is promised has arrived.
 Work_Stabilise(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -4299,7 +4299,7 @@ Work_Stabilise(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of NoticeLag that self owes once what is promised has arrived.
+\* The instances of NoticeLag that are pending at self once what is promised has arrived.
 Work_NoticeLag(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -4325,7 +4325,7 @@ Work_NoticeLag(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Echo that self owes once what is promised has arrived.
+\* The instances of Echo that are pending at self once what is promised has arrived.
 Work_Echo(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -4343,7 +4343,7 @@ Work_Echo(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of FollowYield that self owes once what is promised has arrived.
+\* The instances of FollowYield that are pending at self once what is promised has arrived.
 Work_FollowYield(self) ==
   IF self \notin byz
   THEN {<<y>>
@@ -4356,7 +4356,7 @@ Work_FollowYield(self) ==
                      /\ y.n <= applied[self]}}
   ELSE {}
 
-\* The instances of LeaveYielded that self owes once what is promised has arrived.
+\* The instances of LeaveYielded that are pending at self once what is promised has arrived.
 Work_LeaveYielded(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -4377,7 +4377,7 @@ Work_LeaveYielded(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of AnnounceNewView that self owes once what is promised has arrived.
+\* The instances of AnnounceNewView that are pending at self once what is promised has arrived.
 Work_AnnounceNewView(self) ==
   IF /\ self \notin byz
      /\ ~active[self]
@@ -4423,7 +4423,7 @@ Work_AnnounceNewView(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of EnterNewView that self owes once what is promised has arrived.
+\* The instances of EnterNewView that are pending at self once what is promised has arrived.
 Work_EnterNewView(self) ==
   IF /\ self \notin byz
      /\ ~active[self]
@@ -4452,7 +4452,7 @@ Work_EnterNewView(self) ==
                             /\ IsPositive(2 * f + 1)}}
   ELSE {}
 
-\* The instances of Reprepare that self owes once what is promised has arrived.
+\* The instances of Reprepare that are pending at self once what is promised has arrived.
 Work_Reprepare(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -4548,12 +4548,12 @@ Next ==
   \/ \E self \in R : ArriveViewChange(self)
 
 ------------------------------------------------------------------------------
-\* Fairness: what is owed does not stay owed for ever. What is owed of a step is a set that changes when the step is done.
+\* Fairness: no step stays pending for ever. The pending instances of a step are a set that changes when the step is taken.
 
 \* Whether INIT is still to run.
 Owed_StartClient(self) == IF self \notin byz /\ ~started_Client[self] THEN TRUE ELSE FALSE
 
-\* The instances of Accept that self owes.
+\* The instances of Accept that are pending at self.
 Owed_Accept(self) ==
   IF self \notin byz /\ started_Client[self]
   THEN IF IsPositive(f + 1)
@@ -4573,7 +4573,7 @@ Owed_Accept(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Enqueue that self owes.
+\* The instances of Enqueue that are pending at self.
 Owed_Enqueue(self) ==
   IF self \notin byz
   THEN UNION {UNION {{<<c, q, v>>
@@ -4590,7 +4590,7 @@ Owed_Enqueue(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Propose that self owes.
+\* The instances of Propose that are pending at self.
 Owed_Propose(self) ==
   IF /\ self \notin byz
      /\ Len(queue[self]) > 0
@@ -4602,7 +4602,7 @@ Owed_Propose(self) ==
   THEN {<<k>> : k \in {votes[self]}}
   ELSE {}
 
-\* The instances of AcceptProposal that self owes.
+\* The instances of AcceptProposal that are pending at self.
 Owed_AcceptProposal(self) ==
   IF self \notin byz
   THEN UNION {{<<p, k>>
@@ -4624,7 +4624,7 @@ Owed_AcceptProposal(self) ==
                                                      /\ Covers(stm2.aud, R)}}}}
   ELSE {}
 
-\* The instances of Second that self owes.
+\* The instances of Second that are pending at self.
 Owed_Second(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -4651,7 +4651,7 @@ Owed_Second(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Prepared that self owes.
+\* The instances of Prepared that are pending at self.
 Owed_Prepared(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -4674,7 +4674,7 @@ Owed_Prepared(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Execute that self owes.
+\* The instances of Execute that are pending at self.
 Owed_Execute(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -4695,7 +4695,7 @@ Owed_Execute(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Stabilise that self owes.
+\* The instances of Stabilise that are pending at self.
 Owed_Stabilise(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -4715,7 +4715,7 @@ Owed_Stabilise(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Transfer that self owes.
+\* The instances of Transfer that are pending at self.
 Owed_Transfer(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -4735,7 +4735,7 @@ Owed_Transfer(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of NoticeLag that self owes.
+\* The instances of NoticeLag that are pending at self.
 Owed_NoticeLag(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -4761,13 +4761,13 @@ Owed_NoticeLag(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of DropBacklog that self owes.
+\* The instances of DropBacklog that are pending at self.
 Owed_DropBacklog(self) ==
   IF self \notin byz
   THEN {<<n>> : n \in {n \in {floor[self]} : horizon[self] > n /\ horizon[self] > applied[self]}}
   ELSE {}
 
-\* The instances of ForwardRequest that self owes.
+\* The instances of ForwardRequest that are pending at self.
 Owed_ForwardRequest(self) ==
   IF self \notin byz
   THEN UNION {UNION {{<<c, q, v>>
@@ -4784,7 +4784,7 @@ Owed_ForwardRequest(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of RequestTimeout that self owes.
+\* The instances of RequestTimeout that are pending at self.
 Owed_RequestTimeout(self) ==
   IF self \notin byz
   THEN UNION {UNION {UNION {{<<c, q, v, served>>
@@ -4801,7 +4801,7 @@ Owed_RequestTimeout(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of SlotTimeout that self owes.
+\* The instances of SlotTimeout that are pending at self.
 Owed_SlotTimeout(self) ==
   IF self \notin byz
   THEN UNION {{<<v, n>>
@@ -4810,7 +4810,7 @@ Owed_SlotTimeout(self) ==
                 : v \in {view[self]}}
   ELSE {}
 
-\* The instances of NewViewTimeout that self owes.
+\* The instances of NewViewTimeout that are pending at self.
 Owed_NewViewTimeout(self) ==
   IF self \notin byz
   THEN {<<v>>
@@ -4820,7 +4820,7 @@ Owed_NewViewTimeout(self) ==
                      /\ ~active[self] \/ applied[self] + 1 \in DOMAIN locked[self]}}
   ELSE {}
 
-\* The instances of Echo that self owes.
+\* The instances of Echo that are pending at self.
 Owed_Echo(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -4838,7 +4838,7 @@ Owed_Echo(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Leave that self owes.
+\* The instances of Leave that are pending at self.
 Owed_Leave(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -4858,7 +4858,7 @@ Owed_Leave(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of FollowYield that self owes.
+\* The instances of FollowYield that are pending at self.
 Owed_FollowYield(self) ==
   IF self \notin byz
   THEN {<<y>>
@@ -4871,7 +4871,7 @@ Owed_FollowYield(self) ==
                      /\ y.n <= applied[self]}}
   ELSE {}
 
-\* The instances of LeaveYielded that self owes.
+\* The instances of LeaveYielded that are pending at self.
 Owed_LeaveYielded(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -4892,7 +4892,7 @@ Owed_LeaveYielded(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of AnnounceNewView that self owes.
+\* The instances of AnnounceNewView that are pending at self.
 Owed_AnnounceNewView(self) ==
   IF /\ self \notin byz
      /\ ~active[self]
@@ -4932,7 +4932,7 @@ Owed_AnnounceNewView(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of EnterNewView that self owes.
+\* The instances of EnterNewView that are pending at self.
 Owed_EnterNewView(self) ==
   IF /\ self \notin byz
      /\ ~active[self]
@@ -4960,7 +4960,7 @@ Owed_EnterNewView(self) ==
                             /\ IsPositive(2 * f + 1)}}
   ELSE {}
 
-\* The instances of Reprepare that self owes.
+\* The instances of Reprepare that are pending at self.
 Owed_Reprepare(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)

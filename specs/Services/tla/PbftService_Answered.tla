@@ -17,7 +17,7 @@ CONSTANTS
   Placements,           \* the sets of Byzantine principals that are tried
   Interpretations,      \* the interpretations of EXTERNs that are tried
   AtMost_submit,        \* how often each Client.submit may be called
-  Ints,                 \* the integers of inputs and liars
+  Ints,                 \* the integers of inputs and Byzantine nodes
   AppState1,            \* a value of AppState in the adversarial interpretation
   Result1,              \* a value of Result in the adversarial interpretation
   AppState2,            \* a value of AppState in the adversarial interpretation
@@ -189,15 +189,15 @@ ASSUME batchSize >= 1 /\ pipeline >= 1 /\ period >= 1 /\ window >= period /\ max
 \* The sets of Byzantine principals that FAULTS allows.
 AllowedByz == {S \in SUBSET (R \cup C) : Cardinality(S \cap R) <= f}
 
-\* Whose records a quorum of n out of S can agree on: where fewer than n of S lie, an honest one has said it.
+\* Whose records a quorum of n out of S can agree on: if fewer than n of S are Byzantine, an honest one has said it.
 Decisive(S, n2) == IF Cardinality(S \cap byz) < n2 THEN S \ byz ELSE S
 
 Principals == C \cup R
 
 ------------------------------------------------------------------------------
-\* What inputs and liars range over.
+\* What inputs and Byzantine nodes range over.
 
-\* The values of AppState that a liar can name.
+\* The values of AppState that a Byzantine node can name.
 AppStateLies ==
   {junkAppState}
   \cup (UNION {{<<"snapshot", SubSeq(history[self], 1, k2 - 1), args>>
@@ -206,7 +206,7 @@ AppStateLies ==
         \cup {<<"snapshot", Append(call[2], <<call[1], call[3]>>), args>>
                 : call \in UNION {answered_[self] : self \in R \ byz}, args \in {<<>>}})
 
-\* The values of Result that a liar can name.
+\* The values of Result that a Byzantine node can name.
 ResultLies ==
   IF externs = "free"
   THEN {junkResult}
@@ -216,7 +216,7 @@ ResultLies ==
        \cup {call \in UNION {answered_[self] : self \in R \ byz} : call[1] \in {"execute"}}
   ELSE {Result1, Result2}
 
-\* What a liar can say about Checkpoint: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Checkpoint: the universe of the MODEL, and what it saw.
 LiesCheckpoint ==  \* PbftService.mommie:41
   {lie \in [n : Ints,
             app : AppStateLies,
@@ -226,36 +226,36 @@ LiesCheckpoint ==  \* PbftService.mommie:41
      MayLieCheckpoint(lie)}
   \cup {stm.rec : stm \in publishedCheckpoint}
 
-\* What a liar can say about Request: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Request: the universe of the MODEL, and what it saw.
 LiesRequest ==  \* PbftService.mommie:33
   {lie \in [client : C, stamp : Ints, op : Op] : MayLieRequest(lie)}
   \cup {stm.rec : stm \in publishedRequest}
 
-\* What a liar can say about Commit: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Commit: the universe of the MODEL, and what it saw.
 LiesCommit ==  \* PbftService.mommie:39
   [v : Ints, n : Ints, batch : UpToOne(LiesRequest)] \cup {stm.rec : stm \in publishedCommit}
 
-\* What a liar can say about NewView: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about NewView: the universe of the MODEL, and what it saw.
 LiesNewView ==  \* PbftService.mommie:49
   {lie \in [v : Ints, locked : PartialMaps(Ints, Ints)] : MayLieNewView(lie)}
   \cup {stm.rec : stm \in publishedNewView}
 
-\* What a liar can say about Prepare: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Prepare: the universe of the MODEL, and what it saw.
 LiesPrepare ==  \* PbftService.mommie:38
   {lie \in [v : Ints, n : Ints, batch : UpToOne(LiesRequest)] : MayLiePrepare(lie)}
   \cup {stm.rec : stm \in publishedPrepare}
 
-\* What a liar can say about Reply: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Reply: the universe of the MODEL, and what it saw.
 LiesReply ==  \* PbftService.mommie:34
   [client : C, stamp : Ints, res : ResultLies] \cup {stm.rec : stm \in publishedReply}
 
-\* What a liar can say about Stable: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Stable: the universe of the MODEL, and what it saw.
 LiesStable == [n : Ints] \cup {stm.rec : stm \in publishedStable}  \* PbftService.mommie:43
 
-\* What a liar can say about Suspect: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about Suspect: the universe of the MODEL, and what it saw.
 LiesSuspect == [v : Ints] \cup {stm.rec : stm \in publishedSuspect}  \* PbftService.mommie:45
 
-\* What a liar can say about ViewChange: the universe of the MODEL, and what it saw.
+\* What a Byzantine node can say about ViewChange: the universe of the MODEL, and what it saw.
 LiesViewChange ==  \* PbftService.mommie:47
   {lie \in [v : Ints, stable : Ints, prepared : PartialMaps(Ints, Ints)] : MayLieViewChange(lie)}
   \cup {stm.rec : stm \in publishedViewChange}
@@ -351,7 +351,7 @@ CitedRequest(n2) ==
 CitedViewChange(n2) ==
   {citation.stm : citation \in {citation \in citedViewChangeByNewView : citation.to = n2}}
 
-\* The Prepare statements that can come to n, a liar's in the forms that n asks for.
+\* The Prepare statements that can come to n, a Byzantine node's in the forms that n asks for.
 OfferedPrepare(n2) ==
   AsHeldBy(n2, publishedPrepare)
   \cup {[by |-> i2, mine |-> TRUE, aud |-> R, rec |-> x] : i2 \in byz, x \in LiesPrepare}
@@ -361,7 +361,7 @@ OfferedPrepare(n2) ==
              \cup {[by |-> i2, mine |-> FALSE, aud |-> R \cup {n2}, rec |-> x]
                      : i2 \in byz, x \in LiesPrepare})
 
-\* The Request statements that can come to n, a liar's in the forms that n asks for.
+\* The Request statements that can come to n, a Byzantine node's in the forms that n asks for.
 OfferedRequest(n2) ==
   AsHeldBy(n2, publishedRequest)
   \cup (IF n2 \in R
@@ -375,7 +375,7 @@ OfferedRequest(n2) ==
              \cup {[by |-> i2, mine |-> FALSE, aud |-> {n2} \cup {n2}, rec |-> x]
                      : i2 \in byz, x \in LiesRequest})
 
-\* The ViewChange statements that can come to n, a liar's in the forms that n asks for.
+\* The ViewChange statements that can come to n, a Byzantine node's in the forms that n asks for.
 OfferedViewChange(n2) ==
   AsHeldBy(n2, publishedViewChange)
   \cup {[by |-> i2, mine |-> TRUE, aud |-> R, rec |-> x] : i2 \in byz, x \in LiesViewChange}
@@ -397,7 +397,7 @@ OwnStatements(n2, S) ==
   {[by |-> n2, mine |-> TRUE, aud |-> stm.aud, rec |-> stm.rec]
      : stm \in {stm \in S : stm.by = n2 /\ n2 \in stm.to}}
 
-\* What stays retired when S is published: if its issuer had retired it, it is sent to everyone again.
+\* What stays retired when S is published: if its issuer had retired it, it is retransmitted to everyone.
 Republished(retired, S) ==
   IF [at |-> S.by, stm |-> S] \in retired THEN {r2 \in retired : r2.stm # S} ELSE retired
 
@@ -521,7 +521,7 @@ SureViewChange(n2) ==
                        /\ [at |-> n2, stm |-> stm] \notin retiredViewChange}}
   \cup CitedViewChange(n2)
 
-\* The Checkpoint statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Checkpoint statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesCheckpoint(n2, i2, mine, B2, x) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -535,7 +535,7 @@ UsesCheckpoint(n2, i2, mine, B2, x) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Commit statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Commit statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesCommit(n2, i2, mine, B2, x) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -549,7 +549,7 @@ UsesCommit(n2, i2, mine, B2, x) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The NewView statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The NewView statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesNewView(n2, i2, mine, B2, x) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -563,7 +563,7 @@ UsesNewView(n2, i2, mine, B2, x) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Reply statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Reply statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesReply(n2, i2, mine, B2, x) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -577,7 +577,7 @@ UsesReply(n2, i2, mine, B2, x) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Stable statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Stable statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesStable(n2, i2, mine, B2, x) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -591,7 +591,7 @@ UsesStable(n2, i2, mine, B2, x) ==
                        /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                        /\ Covers(stm.aud, B2)}}
 
-\* The Suspect statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Suspect statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesSuspect(n2, i2, mine, B2, x) ==
   IF i2 \in byz
   THEN IF mine \/ n2 \in B2 \/ ANYONE \in B2
@@ -2562,7 +2562,7 @@ Reprepare(self) ==  \* PbftService.mommie:416
                              publishedStable, publishedSuspect, publishedViewChange,
                              publishedNewView>>
 
-\* ForwardRequest, where nothing that is promised and has not arrived would have prevented it.
+\* ForwardRequest, if nothing that is promised and has not arrived would have prevented it.
 Timely_ForwardRequest(self) ==  \* PbftService.mommie:326
   /\ self \notin byz
   /\ \E c \in C :
@@ -2631,7 +2631,7 @@ Timely_ForwardRequest(self) ==  \* PbftService.mommie:326
                                     publishedStable, publishedSuspect, publishedViewChange,
                                     publishedNewView>>
 
-\* RequestTimeout, where nothing that is promised and has not arrived would have prevented it.
+\* RequestTimeout, if nothing that is promised and has not arrived would have prevented it.
 Timely_RequestTimeout(self) ==  \* PbftService.mommie:336
   /\ self \notin byz
   /\ \E c \in C :
@@ -2703,7 +2703,7 @@ Timely_RequestTimeout(self) ==  \* PbftService.mommie:336
                                     publishedForward, publishedPrepare, publishedCommit,
                                     publishedStable, publishedViewChange, publishedNewView>>
 
-\* NewViewTimeout, where nothing that is promised and has not arrived would have prevented it.
+\* NewViewTimeout, if nothing that is promised and has not arrived would have prevented it.
 Timely_NewViewTimeout(self) ==  \* PbftService.mommie:346
   /\ self \notin byz
   /\ \E v \in {view[self]} :
@@ -2838,7 +2838,7 @@ ArriveViewChange(self) ==
 ------------------------------------------------------------------------------
 \* TIMELY: timeouts wait until the system is idle.
 
-\* The instances of Accept that self owes once what is promised has arrived.
+\* The instances of Accept that are pending at self once what is promised has arrived.
 Work_Accept(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -2857,7 +2857,7 @@ Work_Accept(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Enqueue that self owes once what is promised has arrived.
+\* The instances of Enqueue that are pending at self once what is promised has arrived.
 Work_Enqueue(self) ==
   IF self \notin byz
   THEN UNION {UNION {{<<c, q, v>>
@@ -2875,7 +2875,7 @@ Work_Enqueue(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Propose that self owes once what is promised has arrived.
+\* The instances of Propose that are pending at self once what is promised has arrived.
 Work_Propose(self) ==
   IF /\ self \notin byz
      /\ Len(queue[self]) > 0
@@ -2886,7 +2886,7 @@ Work_Propose(self) ==
   THEN {<<k>> : k \in {votes[self]}}
   ELSE {}
 
-\* The instances of AcceptProposal that self owes once what is promised has arrived.
+\* The instances of AcceptProposal that are pending at self once what is promised has arrived.
 Work_AcceptProposal(self) ==
   IF self \notin byz
   THEN UNION {{<<p, k>>
@@ -2911,7 +2911,7 @@ Work_AcceptProposal(self) ==
                                                      /\ Covers(stm2.aud, R)}}}}
   ELSE {}
 
-\* The instances of Second that self owes once what is promised has arrived.
+\* The instances of Second that are pending at self once what is promised has arrived.
 Work_Second(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -2940,7 +2940,7 @@ Work_Second(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Prepared that self owes once what is promised has arrived.
+\* The instances of Prepared that are pending at self once what is promised has arrived.
 Work_Prepared(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -2964,7 +2964,7 @@ Work_Prepared(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Execute that self owes once what is promised has arrived.
+\* The instances of Execute that are pending at self once what is promised has arrived.
 Work_Execute(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -2985,7 +2985,7 @@ Work_Execute(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Stabilise that self owes once what is promised has arrived.
+\* The instances of Stabilise that are pending at self once what is promised has arrived.
 Work_Stabilise(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -3005,7 +3005,7 @@ Work_Stabilise(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of NoticeLag that self owes once what is promised has arrived.
+\* The instances of NoticeLag that are pending at self once what is promised has arrived.
 Work_NoticeLag(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -3031,7 +3031,7 @@ Work_NoticeLag(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Echo that self owes once what is promised has arrived.
+\* The instances of Echo that are pending at self once what is promised has arrived.
 Work_Echo(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -3049,7 +3049,7 @@ Work_Echo(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of AnnounceNewView that self owes once what is promised has arrived.
+\* The instances of AnnounceNewView that are pending at self once what is promised has arrived.
 Work_AnnounceNewView(self) ==
   IF /\ self \notin byz
      /\ ~active[self]
@@ -3095,7 +3095,7 @@ Work_AnnounceNewView(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of EnterNewView that self owes once what is promised has arrived.
+\* The instances of EnterNewView that are pending at self once what is promised has arrived.
 Work_EnterNewView(self) ==
   IF /\ self \notin byz
      /\ ~active[self]
@@ -3124,7 +3124,7 @@ Work_EnterNewView(self) ==
                             /\ IsPositive(2 * f + 1)}}
   ELSE {}
 
-\* The instances of Reprepare that self owes once what is promised has arrived.
+\* The instances of Reprepare that are pending at self once what is promised has arrived.
 Work_Reprepare(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -3203,9 +3203,9 @@ Next ==
   \/ \E self \in R : ArriveViewChange(self)
 
 ------------------------------------------------------------------------------
-\* Fairness: what is owed does not stay owed for ever. What is owed of a step is a set that changes when the step is done.
+\* Fairness: no step stays pending for ever. The pending instances of a step are a set that changes when the step is taken.
 
-\* The instances of Accept that self owes.
+\* The instances of Accept that are pending at self.
 Owed_Accept(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -3224,7 +3224,7 @@ Owed_Accept(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Enqueue that self owes.
+\* The instances of Enqueue that are pending at self.
 Owed_Enqueue(self) ==
   IF self \notin byz
   THEN UNION {UNION {{<<c, q, v>>
@@ -3241,7 +3241,7 @@ Owed_Enqueue(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Propose that self owes.
+\* The instances of Propose that are pending at self.
 Owed_Propose(self) ==
   IF /\ self \notin byz
      /\ Len(queue[self]) > 0
@@ -3252,7 +3252,7 @@ Owed_Propose(self) ==
   THEN {<<k>> : k \in {votes[self]}}
   ELSE {}
 
-\* The instances of AcceptProposal that self owes.
+\* The instances of AcceptProposal that are pending at self.
 Owed_AcceptProposal(self) ==
   IF self \notin byz
   THEN UNION {{<<p, k>>
@@ -3274,7 +3274,7 @@ Owed_AcceptProposal(self) ==
                                                      /\ Covers(stm2.aud, R)}}}}
   ELSE {}
 
-\* The instances of Second that self owes.
+\* The instances of Second that are pending at self.
 Owed_Second(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -3301,7 +3301,7 @@ Owed_Second(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Prepared that self owes.
+\* The instances of Prepared that are pending at self.
 Owed_Prepared(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -3324,7 +3324,7 @@ Owed_Prepared(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Execute that self owes.
+\* The instances of Execute that are pending at self.
 Owed_Execute(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -3345,7 +3345,7 @@ Owed_Execute(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Stabilise that self owes.
+\* The instances of Stabilise that are pending at self.
 Owed_Stabilise(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)
@@ -3365,7 +3365,7 @@ Owed_Stabilise(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of NoticeLag that self owes.
+\* The instances of NoticeLag that are pending at self.
 Owed_NoticeLag(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -3391,7 +3391,7 @@ Owed_NoticeLag(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Echo that self owes.
+\* The instances of Echo that are pending at self.
 Owed_Echo(self) ==
   IF self \notin byz
   THEN IF IsPositive(f + 1)
@@ -3409,7 +3409,7 @@ Owed_Echo(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of AnnounceNewView that self owes.
+\* The instances of AnnounceNewView that are pending at self.
 Owed_AnnounceNewView(self) ==
   IF /\ self \notin byz
      /\ ~active[self]
@@ -3449,7 +3449,7 @@ Owed_AnnounceNewView(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of EnterNewView that self owes.
+\* The instances of EnterNewView that are pending at self.
 Owed_EnterNewView(self) ==
   IF /\ self \notin byz
      /\ ~active[self]
@@ -3477,7 +3477,7 @@ Owed_EnterNewView(self) ==
                             /\ IsPositive(2 * f + 1)}}
   ELSE {}
 
-\* The instances of Reprepare that self owes.
+\* The instances of Reprepare that are pending at self.
 Owed_Reprepare(self) ==
   IF self \notin byz
   THEN IF IsPositive(2 * f + 1)

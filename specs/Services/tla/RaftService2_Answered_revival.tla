@@ -239,7 +239,7 @@ AsHeldBy(n2, S) ==
   {[by |-> stm.by, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> stm.rec]
      : stm \in {stm \in S : n2 \in stm.to \/ n2 \in stm.aud \/ ANYONE \in stm.aud}}
 
-\* The Heartbeat statements that can come to n, a liar's in the forms that n asks for.
+\* The Heartbeat statements that can come to n, a Byzantine node's in the forms that n asks for.
 OfferedHeartbeat(n2) == AsHeldBy(n2, publishedHeartbeat)
 
 \* The statements of S that n publishes for itself among others: it holds them at once.
@@ -295,7 +295,7 @@ PromisedVote(S) == S.by \notin crashed
 \* Whether the issuer of the Witness statement S still sees to it that it arrives.
 PromisedWitness(S) == S.by \notin crashed
 
-\* What stays retired when S is published: if its issuer had retired it, it is sent to everyone again.
+\* What stays retired when S is published: if its issuer had retired it, it is retransmitted to everyone.
 Republished(retired, S) ==
   IF [at |-> S.by, stm |-> S] \in retired THEN {r3 \in retired : r3.stm # S} ELSE retired
 
@@ -509,7 +509,7 @@ SureWitness(n2) ==
                        /\ [at |-> n2, stm |-> stm] \notin retiredWitness
                        /\ stm.by = n2 \/ PromisedWitness(stm)}}
 
-\* The Alive statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Alive statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesAlive(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedAlive :
@@ -518,7 +518,7 @@ UsesAlive(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Append statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Append statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesAppend(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedAppend :
@@ -527,7 +527,7 @@ UsesAppend(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Appended statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Appended statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesAppended(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedAppended :
@@ -536,7 +536,7 @@ UsesAppended(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Forward statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Forward statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesForward(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedForward :
@@ -545,7 +545,7 @@ UsesForward(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Install statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Install statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesInstall(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedInstall :
@@ -554,7 +554,7 @@ UsesInstall(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The PreVote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The PreVote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesPreVote(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedPreVote :
@@ -563,7 +563,7 @@ UsesPreVote(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Probe statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Probe statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesProbe(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedProbe :
@@ -572,7 +572,7 @@ UsesProbe(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The ReadIndex statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The ReadIndex statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesReadIndex(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedReadIndex :
@@ -581,7 +581,7 @@ UsesReadIndex(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Reply statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Reply statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesReply(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedReply :
@@ -590,7 +590,7 @@ UsesReply(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Request statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Request statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesRequest(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedRequest :
@@ -599,7 +599,7 @@ UsesRequest(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The RequestPreVote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The RequestPreVote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesRequestPreVote(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedRequestPreVote :
@@ -608,7 +608,7 @@ UsesRequestPreVote(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The RequestVote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The RequestVote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesRequestVote(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedRequestVote :
@@ -617,7 +617,7 @@ UsesRequestVote(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The TimeoutNow statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The TimeoutNow statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesTimeoutNow(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedTimeoutNow :
@@ -626,7 +626,7 @@ UsesTimeoutNow(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Vote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Vote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesVote(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedVote :
@@ -635,7 +635,7 @@ UsesVote(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Witness statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Witness statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesWitness(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedWitness :
@@ -4766,7 +4766,7 @@ Confirm(self) ==  \* RaftService2.mommie:609
                                                              mayCrash, crashed>>
   /\ Advance_
 
-\* Timeout, where nothing that is promised and has not arrived would have prevented it.
+\* Timeout, if nothing that is promised and has not arrived would have prevented it.
 Timely_Timeout(self) ==  \* RaftService2.mommie:334
   /\ (stage = 0 \/ <<stage, self>> \in {<<4, r1>>}) = TRUE
   /\ self \notin crashed
@@ -5448,7 +5448,7 @@ Restart(self) ==
 ------------------------------------------------------------------------------
 \* TIMELY: timeouts wait until the system is idle.
 
-\* The instances of Broadcast that self owes once what is promised has arrived.
+\* The instances of Broadcast that are pending at self once what is promised has arrived.
 Work_Broadcast(self) ==
   IF self \notin crashed /\ started_Client[self]
   THEN {<<n>>
@@ -5458,7 +5458,7 @@ Work_Broadcast(self) ==
                      /\ server[self] # <<>>}}
   ELSE {}
 
-\* The instances of Accept that self owes once what is promised has arrived.
+\* The instances of Accept that are pending at self once what is promised has arrived.
 Work_Accept(self) ==
   IF self \notin crashed /\ started_Client[self]
   THEN UNION {{<<l, r>>
@@ -5468,7 +5468,7 @@ Work_Accept(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of GrantPreVote that self owes once what is promised has arrived.
+\* The instances of GrantPreVote that are pending at self once what is promised has arrived.
 Work_GrantPreVote(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<p, r>>
@@ -5479,7 +5479,7 @@ Work_GrantPreVote(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Campaign that self owes once what is promised has arrived.
+\* The instances of Campaign that are pending at self once what is promised has arrived.
 Work_Campaign(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN IF IsPositive(majority)
@@ -5499,7 +5499,7 @@ Work_Campaign(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of GrantVote that self owes once what is promised has arrived.
+\* The instances of GrantVote that are pending at self once what is promised has arrived.
 Work_GrantVote(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<p, r>>
@@ -5511,7 +5511,7 @@ Work_GrantVote(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Lead that self owes once what is promised has arrived.
+\* The instances of Lead that are pending at self once what is promised has arrived.
 Work_Lead(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN IF IsPositive(majority)
@@ -5530,7 +5530,7 @@ Work_Lead(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Nominate that self owes once what is promised has arrived.
+\* The instances of Nominate that are pending at self once what is promised has arrived.
 Work_Nominate(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ seeksSuccessor[self] /\ status[self] = "Leader"
   THEN UNION {UNION {{<<n, t, f>>
@@ -5543,7 +5543,7 @@ Work_Nominate(self) ==
                 : n \in {resumeAt[self]}}
   ELSE {}
 
-\* The instances of TakeOver that self owes once what is promised has arrived.
+\* The instances of TakeOver that are pending at self once what is promised has arrived.
 Work_TakeOver(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN {<<m>>
@@ -5561,7 +5561,7 @@ Work_TakeOver(self) ==
                      /\ term[self] < maxTerm}}
   ELSE {}
 
-\* The instances of Follow that self owes once what is promised has arrived.
+\* The instances of Follow that are pending at self once what is promised has arrived.
 Work_Follow(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<l, h>>
@@ -5573,7 +5573,7 @@ Work_Follow(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of Track that self owes once what is promised has arrived.
+\* The instances of Track that are pending at self once what is promised has arrived.
 Work_Track(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {{<<f, a_>>
@@ -5585,7 +5585,7 @@ Work_Track(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Assign that self owes once what is promised has arrived.
+\* The instances of Assign that are pending at self once what is promised has arrived.
 Work_Assign(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {UNION {{<<c, q, t>>
@@ -5602,7 +5602,7 @@ Work_Assign(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of AssignForwarded that self owes once what is promised has arrived.
+\* The instances of AssignForwarded that are pending at self once what is promised has arrived.
 Work_AssignForwarded(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {{<<f, w>>
@@ -5616,7 +5616,7 @@ Work_AssignForwarded(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Replicate that self owes once what is promised has arrived.
+\* The instances of Replicate that are pending at self once what is promised has arrived.
 Work_Replicate(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {UNION {{<<t, f, prev>>
@@ -5627,7 +5627,7 @@ Work_Replicate(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of Store that self owes once what is promised has arrived.
+\* The instances of Store that are pending at self once what is promised has arrived.
 Work_Store(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {{<<t, i>>
@@ -5639,7 +5639,7 @@ Work_Store(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of SendSnapshot that self owes once what is promised has arrived.
+\* The instances of SendSnapshot that are pending at self once what is promised has arrived.
 Work_SendSnapshot(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {UNION {{<<t, f, b>>
@@ -5652,7 +5652,7 @@ Work_SendSnapshot(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of Extend that self owes once what is promised has arrived.
+\* The instances of Extend that are pending at self once what is promised has arrived.
 Work_Extend(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<l, a_>>
@@ -5664,7 +5664,7 @@ Work_Extend(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of InstallSnapshot that self owes once what is promised has arrived.
+\* The instances of InstallSnapshot that are pending at self once what is promised has arrived.
 Work_InstallSnapshot(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<l, s>>
@@ -5676,7 +5676,7 @@ Work_InstallSnapshot(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of Advance that self owes once what is promised has arrived.
+\* The instances of Advance that are pending at self once what is promised has arrived.
 Work_Advance(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {{<<f, a_>>
@@ -5688,7 +5688,7 @@ Work_Advance(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Commit that self owes once what is promised has arrived.
+\* The instances of Commit that are pending at self once what is promised has arrived.
 Work_Commit(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN {<<i>>
@@ -5699,7 +5699,7 @@ Work_Commit(self) ==
                      /\ termAt(self, i) = term[self]}}
   ELSE {}
 
-\* The instances of Compact that self owes once what is promised has arrived.
+\* The instances of Compact that are pending at self once what is promised has arrived.
 Work_Compact(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN {<<i>>
@@ -5709,7 +5709,7 @@ Work_Compact(self) ==
                      /\ applied[self] >= i + period}}
   ELSE {}
 
-\* The instances of Relay that self owes once what is promised has arrived.
+\* The instances of Relay that are pending at self once what is promised has arrived.
 Work_Relay(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ followed[self] # <<>>
   THEN UNION {UNION {{<<c, q, t>>
@@ -5724,7 +5724,7 @@ Work_Relay(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Answer that self owes once what is promised has arrived.
+\* The instances of Answer that are pending at self once what is promised has arrived.
 Work_Answer(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {{<<c, q>>
@@ -5738,7 +5738,7 @@ Work_Answer(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Settle that self owes once what is promised has arrived.
+\* The instances of Settle that are pending at self once what is promised has arrived.
 Work_Settle(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {{<<c, q>>
@@ -5750,7 +5750,7 @@ Work_Settle(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Attest that self owes once what is promised has arrived.
+\* The instances of Attest that are pending at self once what is promised has arrived.
 Work_Attest(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {UNION {UNION {{<<p, q, t, leads>>
@@ -5764,7 +5764,7 @@ Work_Attest(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Confirm that self owes once what is promised has arrived.
+\* The instances of Confirm that are pending at self once what is promised has arrived.
 Work_Confirm(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {LET w == [asker |-> self, n |-> x.n, term |-> x.term]
@@ -5870,12 +5870,12 @@ Next ==
   \/ \E self \in C \cup R : Restart(self)
 
 ------------------------------------------------------------------------------
-\* Fairness: what is owed does not stay owed for ever. What is owed of a step is a set that changes when the step is done.
+\* Fairness: no step stays pending for ever. The pending instances of a step are a set that changes when the step is taken.
 
 \* Whether INIT is still to run.
 Owed_StartClient(self) == IF self \notin crashed /\ ~started_Client[self] THEN TRUE ELSE FALSE
 
-\* The instances of Broadcast that self owes.
+\* The instances of Broadcast that are pending at self.
 Owed_Broadcast(self) ==
   IF self \notin crashed /\ started_Client[self]
   THEN {<<n>>
@@ -5885,7 +5885,7 @@ Owed_Broadcast(self) ==
                      /\ server[self] # <<>>}}
   ELSE {}
 
-\* The instances of Accept that self owes.
+\* The instances of Accept that are pending at self.
 Owed_Accept(self) ==
   IF self \notin crashed /\ started_Client[self]
   THEN UNION {{<<l, r>>
@@ -5898,7 +5898,7 @@ Owed_Accept(self) ==
 \* Whether INIT is still to run.
 Owed_StartReplica(self) == IF self \notin crashed /\ ~started_Replica[self] THEN TRUE ELSE FALSE
 
-\* The instances of Timeout that self owes.
+\* The instances of Timeout that are pending at self.
 Owed_Timeout(self) ==
   IF /\ self \notin crashed
      /\ started_Replica[self]
@@ -5912,7 +5912,7 @@ Owed_Timeout(self) ==
                 : t \in {backed[self]}}
   ELSE {}
 
-\* The instances of GrantPreVote that self owes.
+\* The instances of GrantPreVote that are pending at self.
 Owed_GrantPreVote(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<p, r>>
@@ -5923,7 +5923,7 @@ Owed_GrantPreVote(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Campaign that self owes.
+\* The instances of Campaign that are pending at self.
 Owed_Campaign(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN IF IsPositive(majority)
@@ -5943,7 +5943,7 @@ Owed_Campaign(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of GrantVote that self owes.
+\* The instances of GrantVote that are pending at self.
 Owed_GrantVote(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<p, r>>
@@ -5955,7 +5955,7 @@ Owed_GrantVote(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Lead that self owes.
+\* The instances of Lead that are pending at self.
 Owed_Lead(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN IF IsPositive(majority)
@@ -5974,7 +5974,7 @@ Owed_Lead(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Nominate that self owes.
+\* The instances of Nominate that are pending at self.
 Owed_Nominate(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ seeksSuccessor[self] /\ status[self] = "Leader"
   THEN UNION {UNION {{<<n, t, f>>
@@ -5987,7 +5987,7 @@ Owed_Nominate(self) ==
                 : n \in {resumeAt[self]}}
   ELSE {}
 
-\* The instances of TakeOver that self owes.
+\* The instances of TakeOver that are pending at self.
 Owed_TakeOver(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN {<<m>>
@@ -6005,13 +6005,13 @@ Owed_TakeOver(self) ==
                      /\ term[self] < maxTerm}}
   ELSE {}
 
-\* The instances of Tick that self owes.
+\* The instances of Tick that are pending at self.
 Owed_Tick(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader" /\ beat[self] < maxBeat
   THEN IF ~Idle_Tick(self, <<>>) THEN {<<>>} ELSE {}
   ELSE {}
 
-\* The instances of Follow that self owes.
+\* The instances of Follow that are pending at self.
 Owed_Follow(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<l, h>>
@@ -6022,7 +6022,7 @@ Owed_Follow(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of Track that self owes.
+\* The instances of Track that are pending at self.
 Owed_Track(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {{<<f, a_>>
@@ -6034,7 +6034,7 @@ Owed_Track(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Assign that self owes.
+\* The instances of Assign that are pending at self.
 Owed_Assign(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {UNION {{<<c, q, t>>
@@ -6051,7 +6051,7 @@ Owed_Assign(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of AssignForwarded that self owes.
+\* The instances of AssignForwarded that are pending at self.
 Owed_AssignForwarded(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {{<<f, w>>
@@ -6065,7 +6065,7 @@ Owed_AssignForwarded(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Replicate that self owes.
+\* The instances of Replicate that are pending at self.
 Owed_Replicate(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {UNION {{<<t, f, prev>>
@@ -6076,7 +6076,7 @@ Owed_Replicate(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of Store that self owes.
+\* The instances of Store that are pending at self.
 Owed_Store(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {{<<t, i>>
@@ -6088,7 +6088,7 @@ Owed_Store(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of SendSnapshot that self owes.
+\* The instances of SendSnapshot that are pending at self.
 Owed_SendSnapshot(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {UNION {{<<t, f, b>>
@@ -6101,7 +6101,7 @@ Owed_SendSnapshot(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of Extend that self owes.
+\* The instances of Extend that are pending at self.
 Owed_Extend(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<l, a_>>
@@ -6113,7 +6113,7 @@ Owed_Extend(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of InstallSnapshot that self owes.
+\* The instances of InstallSnapshot that are pending at self.
 Owed_InstallSnapshot(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<l, s>>
@@ -6125,7 +6125,7 @@ Owed_InstallSnapshot(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of Advance that self owes.
+\* The instances of Advance that are pending at self.
 Owed_Advance(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {{<<f, a_>>
@@ -6137,7 +6137,7 @@ Owed_Advance(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Commit that self owes.
+\* The instances of Commit that are pending at self.
 Owed_Commit(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN {<<i>>
@@ -6148,7 +6148,7 @@ Owed_Commit(self) ==
                      /\ termAt(self, i) = term[self]}}
   ELSE {}
 
-\* The instances of Compact that self owes.
+\* The instances of Compact that are pending at self.
 Owed_Compact(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN {<<i>>
@@ -6158,7 +6158,7 @@ Owed_Compact(self) ==
                      /\ applied[self] >= i + period}}
   ELSE {}
 
-\* The instances of Relay that self owes.
+\* The instances of Relay that are pending at self.
 Owed_Relay(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ followed[self] # <<>>
   THEN UNION {UNION {{<<c, q, t>>
@@ -6173,7 +6173,7 @@ Owed_Relay(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Answer that self owes.
+\* The instances of Answer that are pending at self.
 Owed_Answer(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {{<<c, q>>
@@ -6187,7 +6187,7 @@ Owed_Answer(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Settle that self owes.
+\* The instances of Settle that are pending at self.
 Owed_Settle(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {{<<c, q>>
@@ -6199,7 +6199,7 @@ Owed_Settle(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Attest that self owes.
+\* The instances of Attest that are pending at self.
 Owed_Attest(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {UNION {UNION {{<<p, q, t, leads>>
@@ -6213,7 +6213,7 @@ Owed_Attest(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Confirm that self owes.
+\* The instances of Confirm that are pending at self.
 Owed_Confirm(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {LET w == [asker |-> self, n |-> x.n, term |-> x.term]

@@ -240,7 +240,7 @@ AsHeldBy(n2, S) ==
   {[by |-> stm.by, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> stm.rec]
      : stm \in {stm \in S : n2 \in stm.to \/ n2 \in stm.aud \/ ANYONE \in stm.aud}}
 
-\* The Heartbeat statements that can come to n, a liar's in the forms that n asks for.
+\* The Heartbeat statements that can come to n, a Byzantine node's in the forms that n asks for.
 OfferedHeartbeat(n2) == AsHeldBy(n2, publishedHeartbeat)
 
 \* The statements of S that n publishes for itself among others: it holds them at once.
@@ -296,7 +296,7 @@ PromisedVote(S) == S.by \notin crashed
 \* Whether the issuer of the Witness statement S still sees to it that it arrives.
 PromisedWitness(S) == S.by \notin crashed
 
-\* What stays retired when S is published: if its issuer had retired it, it is sent to everyone again.
+\* What stays retired when S is published: if its issuer had retired it, it is retransmitted to everyone.
 Republished(retired, S) ==
   IF [at |-> S.by, stm |-> S] \in retired THEN {r4 \in retired : r4.stm # S} ELSE retired
 
@@ -510,7 +510,7 @@ SureWitness(n2) ==
                        /\ [at |-> n2, stm |-> stm] \notin retiredWitness
                        /\ stm.by = n2 \/ PromisedWitness(stm)}}
 
-\* The Alive statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Alive statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesAlive(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedAlive :
@@ -519,7 +519,7 @@ UsesAlive(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Append statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Append statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesAppend(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedAppend :
@@ -528,7 +528,7 @@ UsesAppend(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Appended statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Appended statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesAppended(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedAppended :
@@ -537,7 +537,7 @@ UsesAppended(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Forward statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Forward statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesForward(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedForward :
@@ -546,7 +546,7 @@ UsesForward(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Install statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Install statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesInstall(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedInstall :
@@ -555,7 +555,7 @@ UsesInstall(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The PreVote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The PreVote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesPreVote(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedPreVote :
@@ -564,7 +564,7 @@ UsesPreVote(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Probe statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Probe statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesProbe(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedProbe :
@@ -573,7 +573,7 @@ UsesProbe(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The ReadIndex statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The ReadIndex statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesReadIndex(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedReadIndex :
@@ -582,7 +582,7 @@ UsesReadIndex(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Reply statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Reply statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesReply(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedReply :
@@ -591,7 +591,7 @@ UsesReply(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Request statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Request statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesRequest(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedRequest :
@@ -600,7 +600,7 @@ UsesRequest(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The RequestPreVote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The RequestPreVote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesRequestPreVote(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedRequestPreVote :
@@ -609,7 +609,7 @@ UsesRequestPreVote(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The RequestVote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The RequestVote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesRequestVote(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedRequestVote :
@@ -618,7 +618,7 @@ UsesRequestVote(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The TimeoutNow statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The TimeoutNow statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesTimeoutNow(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedTimeoutNow :
@@ -627,7 +627,7 @@ UsesTimeoutNow(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Vote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Vote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesVote(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedVote :
@@ -636,7 +636,7 @@ UsesVote(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Witness statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Witness statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesWitness(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedWitness :
@@ -4773,7 +4773,7 @@ Confirm(self) ==  \* RaftService2.mommie:609
                                                              mayCrash, crashed>>
   /\ Advance_
 
-\* Timeout, where nothing that is promised and has not arrived would have prevented it.
+\* Timeout, if nothing that is promised and has not arrived would have prevented it.
 Timely_Timeout(self) ==  \* RaftService2.mommie:334
   /\ (stage = 0 \/ <<stage, self>> \in {<<5, r1>>}) = TRUE
   /\ self \notin crashed
@@ -5455,7 +5455,7 @@ Restart(self) ==
 ------------------------------------------------------------------------------
 \* TIMELY: timeouts wait until the system is idle.
 
-\* The instances of Broadcast that self owes once what is promised has arrived.
+\* The instances of Broadcast that are pending at self once what is promised has arrived.
 Work_Broadcast(self) ==
   IF self \notin crashed /\ started_Client[self]
   THEN {<<n>>
@@ -5465,7 +5465,7 @@ Work_Broadcast(self) ==
                      /\ server[self] # <<>>}}
   ELSE {}
 
-\* The instances of Accept that self owes once what is promised has arrived.
+\* The instances of Accept that are pending at self once what is promised has arrived.
 Work_Accept(self) ==
   IF self \notin crashed /\ started_Client[self]
   THEN UNION {{<<l, r>>
@@ -5475,7 +5475,7 @@ Work_Accept(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of GrantPreVote that self owes once what is promised has arrived.
+\* The instances of GrantPreVote that are pending at self once what is promised has arrived.
 Work_GrantPreVote(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<p, r>>
@@ -5486,7 +5486,7 @@ Work_GrantPreVote(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Campaign that self owes once what is promised has arrived.
+\* The instances of Campaign that are pending at self once what is promised has arrived.
 Work_Campaign(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN IF IsPositive(majority)
@@ -5506,7 +5506,7 @@ Work_Campaign(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of GrantVote that self owes once what is promised has arrived.
+\* The instances of GrantVote that are pending at self once what is promised has arrived.
 Work_GrantVote(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<p, r>>
@@ -5518,7 +5518,7 @@ Work_GrantVote(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Lead that self owes once what is promised has arrived.
+\* The instances of Lead that are pending at self once what is promised has arrived.
 Work_Lead(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN IF IsPositive(majority)
@@ -5537,7 +5537,7 @@ Work_Lead(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Nominate that self owes once what is promised has arrived.
+\* The instances of Nominate that are pending at self once what is promised has arrived.
 Work_Nominate(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ seeksSuccessor[self] /\ status[self] = "Leader"
   THEN UNION {UNION {{<<n, t, f>>
@@ -5550,7 +5550,7 @@ Work_Nominate(self) ==
                 : n \in {resumeAt[self]}}
   ELSE {}
 
-\* The instances of TakeOver that self owes once what is promised has arrived.
+\* The instances of TakeOver that are pending at self once what is promised has arrived.
 Work_TakeOver(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN {<<m>>
@@ -5568,7 +5568,7 @@ Work_TakeOver(self) ==
                      /\ term[self] < maxTerm}}
   ELSE {}
 
-\* The instances of Follow that self owes once what is promised has arrived.
+\* The instances of Follow that are pending at self once what is promised has arrived.
 Work_Follow(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<l, h>>
@@ -5580,7 +5580,7 @@ Work_Follow(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of Track that self owes once what is promised has arrived.
+\* The instances of Track that are pending at self once what is promised has arrived.
 Work_Track(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {{<<f, a_>>
@@ -5592,7 +5592,7 @@ Work_Track(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Assign that self owes once what is promised has arrived.
+\* The instances of Assign that are pending at self once what is promised has arrived.
 Work_Assign(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {UNION {{<<c, q, t>>
@@ -5609,7 +5609,7 @@ Work_Assign(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of AssignForwarded that self owes once what is promised has arrived.
+\* The instances of AssignForwarded that are pending at self once what is promised has arrived.
 Work_AssignForwarded(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {{<<f, w>>
@@ -5623,7 +5623,7 @@ Work_AssignForwarded(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Replicate that self owes once what is promised has arrived.
+\* The instances of Replicate that are pending at self once what is promised has arrived.
 Work_Replicate(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {UNION {{<<t, f, prev>>
@@ -5634,7 +5634,7 @@ Work_Replicate(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of Store that self owes once what is promised has arrived.
+\* The instances of Store that are pending at self once what is promised has arrived.
 Work_Store(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {{<<t, i>>
@@ -5646,7 +5646,7 @@ Work_Store(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of SendSnapshot that self owes once what is promised has arrived.
+\* The instances of SendSnapshot that are pending at self once what is promised has arrived.
 Work_SendSnapshot(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {UNION {{<<t, f, b>>
@@ -5659,7 +5659,7 @@ Work_SendSnapshot(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of Extend that self owes once what is promised has arrived.
+\* The instances of Extend that are pending at self once what is promised has arrived.
 Work_Extend(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<l, a_>>
@@ -5671,7 +5671,7 @@ Work_Extend(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of InstallSnapshot that self owes once what is promised has arrived.
+\* The instances of InstallSnapshot that are pending at self once what is promised has arrived.
 Work_InstallSnapshot(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<l, s>>
@@ -5683,7 +5683,7 @@ Work_InstallSnapshot(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of Advance that self owes once what is promised has arrived.
+\* The instances of Advance that are pending at self once what is promised has arrived.
 Work_Advance(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {{<<f, a_>>
@@ -5695,7 +5695,7 @@ Work_Advance(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Commit that self owes once what is promised has arrived.
+\* The instances of Commit that are pending at self once what is promised has arrived.
 Work_Commit(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN {<<i>>
@@ -5706,7 +5706,7 @@ Work_Commit(self) ==
                      /\ termAt(self, i) = term[self]}}
   ELSE {}
 
-\* The instances of Compact that self owes once what is promised has arrived.
+\* The instances of Compact that are pending at self once what is promised has arrived.
 Work_Compact(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN {<<i>>
@@ -5716,7 +5716,7 @@ Work_Compact(self) ==
                      /\ applied[self] >= i + period}}
   ELSE {}
 
-\* The instances of Relay that self owes once what is promised has arrived.
+\* The instances of Relay that are pending at self once what is promised has arrived.
 Work_Relay(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ followed[self] # <<>>
   THEN UNION {UNION {{<<c, q, t>>
@@ -5731,7 +5731,7 @@ Work_Relay(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Answer that self owes once what is promised has arrived.
+\* The instances of Answer that are pending at self once what is promised has arrived.
 Work_Answer(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {{<<c, q>>
@@ -5745,7 +5745,7 @@ Work_Answer(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Settle that self owes once what is promised has arrived.
+\* The instances of Settle that are pending at self once what is promised has arrived.
 Work_Settle(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {{<<c, q>>
@@ -5757,7 +5757,7 @@ Work_Settle(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Attest that self owes once what is promised has arrived.
+\* The instances of Attest that are pending at self once what is promised has arrived.
 Work_Attest(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {UNION {UNION {{<<p, q, t, leads>>
@@ -5771,7 +5771,7 @@ Work_Attest(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Confirm that self owes once what is promised has arrived.
+\* The instances of Confirm that are pending at self once what is promised has arrived.
 Work_Confirm(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {LET w == [asker |-> self, n |-> x.n, term |-> x.term]
@@ -5877,12 +5877,12 @@ Next ==
   \/ \E self \in C \cup R : Restart(self)
 
 ------------------------------------------------------------------------------
-\* Fairness: what is owed does not stay owed for ever. What is owed of a step is a set that changes when the step is done.
+\* Fairness: no step stays pending for ever. The pending instances of a step are a set that changes when the step is taken.
 
 \* Whether INIT is still to run.
 Owed_StartClient(self) == IF self \notin crashed /\ ~started_Client[self] THEN TRUE ELSE FALSE
 
-\* The instances of Broadcast that self owes.
+\* The instances of Broadcast that are pending at self.
 Owed_Broadcast(self) ==
   IF self \notin crashed /\ started_Client[self]
   THEN {<<n>>
@@ -5892,7 +5892,7 @@ Owed_Broadcast(self) ==
                      /\ server[self] # <<>>}}
   ELSE {}
 
-\* The instances of Accept that self owes.
+\* The instances of Accept that are pending at self.
 Owed_Accept(self) ==
   IF self \notin crashed /\ started_Client[self]
   THEN UNION {{<<l, r>>
@@ -5905,7 +5905,7 @@ Owed_Accept(self) ==
 \* Whether INIT is still to run.
 Owed_StartReplica(self) == IF self \notin crashed /\ ~started_Replica[self] THEN TRUE ELSE FALSE
 
-\* The instances of Timeout that self owes.
+\* The instances of Timeout that are pending at self.
 Owed_Timeout(self) ==
   IF /\ self \notin crashed
      /\ started_Replica[self]
@@ -5919,7 +5919,7 @@ Owed_Timeout(self) ==
                 : t \in {backed[self]}}
   ELSE {}
 
-\* The instances of GrantPreVote that self owes.
+\* The instances of GrantPreVote that are pending at self.
 Owed_GrantPreVote(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<p, r>>
@@ -5930,7 +5930,7 @@ Owed_GrantPreVote(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Campaign that self owes.
+\* The instances of Campaign that are pending at self.
 Owed_Campaign(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN IF IsPositive(majority)
@@ -5950,7 +5950,7 @@ Owed_Campaign(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of GrantVote that self owes.
+\* The instances of GrantVote that are pending at self.
 Owed_GrantVote(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<p, r>>
@@ -5962,7 +5962,7 @@ Owed_GrantVote(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Lead that self owes.
+\* The instances of Lead that are pending at self.
 Owed_Lead(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN IF IsPositive(majority)
@@ -5981,7 +5981,7 @@ Owed_Lead(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Nominate that self owes.
+\* The instances of Nominate that are pending at self.
 Owed_Nominate(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ seeksSuccessor[self] /\ status[self] = "Leader"
   THEN UNION {UNION {{<<n, t, f>>
@@ -5994,7 +5994,7 @@ Owed_Nominate(self) ==
                 : n \in {resumeAt[self]}}
   ELSE {}
 
-\* The instances of TakeOver that self owes.
+\* The instances of TakeOver that are pending at self.
 Owed_TakeOver(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN {<<m>>
@@ -6012,13 +6012,13 @@ Owed_TakeOver(self) ==
                      /\ term[self] < maxTerm}}
   ELSE {}
 
-\* The instances of Tick that self owes.
+\* The instances of Tick that are pending at self.
 Owed_Tick(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader" /\ beat[self] < maxBeat
   THEN IF ~Idle_Tick(self, <<>>) THEN {<<>>} ELSE {}
   ELSE {}
 
-\* The instances of Follow that self owes.
+\* The instances of Follow that are pending at self.
 Owed_Follow(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<l, h>>
@@ -6029,7 +6029,7 @@ Owed_Follow(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of Track that self owes.
+\* The instances of Track that are pending at self.
 Owed_Track(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {{<<f, a_>>
@@ -6041,7 +6041,7 @@ Owed_Track(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Assign that self owes.
+\* The instances of Assign that are pending at self.
 Owed_Assign(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {UNION {{<<c, q, t>>
@@ -6058,7 +6058,7 @@ Owed_Assign(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of AssignForwarded that self owes.
+\* The instances of AssignForwarded that are pending at self.
 Owed_AssignForwarded(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {{<<f, w>>
@@ -6072,7 +6072,7 @@ Owed_AssignForwarded(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Replicate that self owes.
+\* The instances of Replicate that are pending at self.
 Owed_Replicate(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {UNION {{<<t, f, prev>>
@@ -6083,7 +6083,7 @@ Owed_Replicate(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of Store that self owes.
+\* The instances of Store that are pending at self.
 Owed_Store(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {{<<t, i>>
@@ -6095,7 +6095,7 @@ Owed_Store(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of SendSnapshot that self owes.
+\* The instances of SendSnapshot that are pending at self.
 Owed_SendSnapshot(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {UNION {{<<t, f, b>>
@@ -6108,7 +6108,7 @@ Owed_SendSnapshot(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of Extend that self owes.
+\* The instances of Extend that are pending at self.
 Owed_Extend(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<l, a_>>
@@ -6120,7 +6120,7 @@ Owed_Extend(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of InstallSnapshot that self owes.
+\* The instances of InstallSnapshot that are pending at self.
 Owed_InstallSnapshot(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<l, s>>
@@ -6132,7 +6132,7 @@ Owed_InstallSnapshot(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of Advance that self owes.
+\* The instances of Advance that are pending at self.
 Owed_Advance(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {{<<f, a_>>
@@ -6144,7 +6144,7 @@ Owed_Advance(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Commit that self owes.
+\* The instances of Commit that are pending at self.
 Owed_Commit(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN {<<i>>
@@ -6155,7 +6155,7 @@ Owed_Commit(self) ==
                      /\ termAt(self, i) = term[self]}}
   ELSE {}
 
-\* The instances of Compact that self owes.
+\* The instances of Compact that are pending at self.
 Owed_Compact(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN {<<i>>
@@ -6165,7 +6165,7 @@ Owed_Compact(self) ==
                      /\ applied[self] >= i + period}}
   ELSE {}
 
-\* The instances of Relay that self owes.
+\* The instances of Relay that are pending at self.
 Owed_Relay(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ followed[self] # <<>>
   THEN UNION {UNION {{<<c, q, t>>
@@ -6180,7 +6180,7 @@ Owed_Relay(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Answer that self owes.
+\* The instances of Answer that are pending at self.
 Owed_Answer(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {{<<c, q>>
@@ -6194,7 +6194,7 @@ Owed_Answer(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Settle that self owes.
+\* The instances of Settle that are pending at self.
 Owed_Settle(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {{<<c, q>>
@@ -6206,7 +6206,7 @@ Owed_Settle(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Attest that self owes.
+\* The instances of Attest that are pending at self.
 Owed_Attest(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {UNION {UNION {{<<p, q, t, leads>>
@@ -6220,7 +6220,7 @@ Owed_Attest(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Confirm that self owes.
+\* The instances of Confirm that are pending at self.
 Owed_Confirm(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {LET w == [asker |-> self, n |-> x.n, term |-> x.term]

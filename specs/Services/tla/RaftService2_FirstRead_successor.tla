@@ -237,7 +237,7 @@ AsHeldBy(n2, S) ==
   {[by |-> stm.by, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> stm.rec]
      : stm \in {stm \in S : n2 \in stm.to \/ n2 \in stm.aud \/ ANYONE \in stm.aud}}
 
-\* The Heartbeat statements that can come to n, a liar's in the forms that n asks for.
+\* The Heartbeat statements that can come to n, a Byzantine node's in the forms that n asks for.
 OfferedHeartbeat(n2) == AsHeldBy(n2, publishedHeartbeat)
 
 \* The statements of S that n publishes for itself among others: it holds them at once.
@@ -293,7 +293,7 @@ PromisedVote(S) == S.by \notin crashed
 \* Whether the issuer of the Witness statement S still sees to it that it arrives.
 PromisedWitness(S) == S.by \notin crashed
 
-\* What stays retired when S is published: if its issuer had retired it, it is sent to everyone again.
+\* What stays retired when S is published: if its issuer had retired it, it is retransmitted to everyone.
 Republished(retired, S) ==
   IF [at |-> S.by, stm |-> S] \in retired THEN {r3 \in retired : r3.stm # S} ELSE retired
 
@@ -507,7 +507,7 @@ SureWitness(n2) ==
                        /\ [at |-> n2, stm |-> stm] \notin retiredWitness
                        /\ stm.by = n2 \/ PromisedWitness(stm)}}
 
-\* The Alive statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Alive statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesAlive(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedAlive :
@@ -516,7 +516,7 @@ UsesAlive(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Append statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Append statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesAppend(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedAppend :
@@ -525,7 +525,7 @@ UsesAppend(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Appended statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Appended statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesAppended(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedAppended :
@@ -534,7 +534,7 @@ UsesAppended(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Forward statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Forward statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesForward(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedForward :
@@ -543,7 +543,7 @@ UsesForward(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Install statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Install statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesInstall(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedInstall :
@@ -552,7 +552,7 @@ UsesInstall(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The PreVote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The PreVote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesPreVote(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedPreVote :
@@ -561,7 +561,7 @@ UsesPreVote(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Probe statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Probe statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesProbe(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedProbe :
@@ -570,7 +570,7 @@ UsesProbe(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The ReadIndex statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The ReadIndex statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesReadIndex(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedReadIndex :
@@ -579,7 +579,7 @@ UsesReadIndex(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Reply statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Reply statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesReply(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedReply :
@@ -588,7 +588,7 @@ UsesReply(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Request statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Request statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesRequest(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedRequest :
@@ -597,7 +597,7 @@ UsesRequest(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The RequestPreVote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The RequestPreVote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesRequestPreVote(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedRequestPreVote :
@@ -606,7 +606,7 @@ UsesRequestPreVote(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The RequestVote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The RequestVote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesRequestVote(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedRequestVote :
@@ -615,7 +615,7 @@ UsesRequestVote(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The TimeoutNow statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The TimeoutNow statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesTimeoutNow(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedTimeoutNow :
@@ -624,7 +624,7 @@ UsesTimeoutNow(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Vote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Vote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesVote(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedVote :
@@ -633,7 +633,7 @@ UsesVote(n2, i2, mine, B2, x2) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Witness statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Witness statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesWitness(n2, i2, mine, B2, x2) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x2]
      : stm \in {stm \in publishedWitness :
@@ -4863,12 +4863,12 @@ Next ==
   \/ \E self \in C \cup R : Crash(self)
 
 ------------------------------------------------------------------------------
-\* Fairness: what is owed does not stay owed for ever. What is owed of a step is a set that changes when the step is done.
+\* Fairness: no step stays pending for ever. The pending instances of a step are a set that changes when the step is taken.
 
 \* Whether INIT is still to run.
 Owed_StartClient(self) == IF self \notin crashed /\ ~started_Client[self] THEN TRUE ELSE FALSE
 
-\* The instances of Accept that self owes.
+\* The instances of Accept that are pending at self.
 Owed_Accept(self) ==
   IF self \notin crashed /\ started_Client[self]
   THEN UNION {{<<l, r>>
@@ -4881,7 +4881,7 @@ Owed_Accept(self) ==
 \* Whether INIT is still to run.
 Owed_StartReplica(self) == IF self \notin crashed /\ ~started_Replica[self] THEN TRUE ELSE FALSE
 
-\* The instances of GrantPreVote that self owes.
+\* The instances of GrantPreVote that are pending at self.
 Owed_GrantPreVote(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<p, r>>
@@ -4892,7 +4892,7 @@ Owed_GrantPreVote(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Campaign that self owes.
+\* The instances of Campaign that are pending at self.
 Owed_Campaign(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN IF IsPositive(majority)
@@ -4912,7 +4912,7 @@ Owed_Campaign(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of GrantVote that self owes.
+\* The instances of GrantVote that are pending at self.
 Owed_GrantVote(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<p, r>>
@@ -4924,7 +4924,7 @@ Owed_GrantVote(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Lead that self owes.
+\* The instances of Lead that are pending at self.
 Owed_Lead(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN IF IsPositive(majority)
@@ -4943,7 +4943,7 @@ Owed_Lead(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Nominate that self owes.
+\* The instances of Nominate that are pending at self.
 Owed_Nominate(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ seeksSuccessor[self] /\ status[self] = "Leader"
   THEN UNION {UNION {{<<n, t, f>>
@@ -4956,7 +4956,7 @@ Owed_Nominate(self) ==
                 : n \in {resumeAt[self]}}
   ELSE {}
 
-\* The instances of TakeOver that self owes.
+\* The instances of TakeOver that are pending at self.
 Owed_TakeOver(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN {<<m>>
@@ -4974,7 +4974,7 @@ Owed_TakeOver(self) ==
                      /\ term[self] < maxTerm}}
   ELSE {}
 
-\* The instances of Follow that self owes.
+\* The instances of Follow that are pending at self.
 Owed_Follow(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<l, h>>
@@ -4985,7 +4985,7 @@ Owed_Follow(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of Track that self owes.
+\* The instances of Track that are pending at self.
 Owed_Track(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {{<<f, a_>>
@@ -4997,7 +4997,7 @@ Owed_Track(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Assign that self owes.
+\* The instances of Assign that are pending at self.
 Owed_Assign(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {UNION {{<<c, q, t>>
@@ -5014,7 +5014,7 @@ Owed_Assign(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of AssignForwarded that self owes.
+\* The instances of AssignForwarded that are pending at self.
 Owed_AssignForwarded(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {{<<f, w>>
@@ -5028,7 +5028,7 @@ Owed_AssignForwarded(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Replicate that self owes.
+\* The instances of Replicate that are pending at self.
 Owed_Replicate(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {UNION {{<<t, f, prev>>
@@ -5039,7 +5039,7 @@ Owed_Replicate(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of Store that self owes.
+\* The instances of Store that are pending at self.
 Owed_Store(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {{<<t, i>>
@@ -5051,7 +5051,7 @@ Owed_Store(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of SendSnapshot that self owes.
+\* The instances of SendSnapshot that are pending at self.
 Owed_SendSnapshot(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {UNION {{<<t, f, b>>
@@ -5064,7 +5064,7 @@ Owed_SendSnapshot(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of Extend that self owes.
+\* The instances of Extend that are pending at self.
 Owed_Extend(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<l, a_>>
@@ -5076,7 +5076,7 @@ Owed_Extend(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of InstallSnapshot that self owes.
+\* The instances of InstallSnapshot that are pending at self.
 Owed_InstallSnapshot(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {{<<l, s>>
@@ -5088,7 +5088,7 @@ Owed_InstallSnapshot(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of Advance that self owes.
+\* The instances of Advance that are pending at self.
 Owed_Advance(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN UNION {{<<f, a_>>
@@ -5100,7 +5100,7 @@ Owed_Advance(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Commit that self owes.
+\* The instances of Commit that are pending at self.
 Owed_Commit(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ status[self] = "Leader"
   THEN {<<i>>
@@ -5111,7 +5111,7 @@ Owed_Commit(self) ==
                      /\ termAt(self, i) = term[self]}}
   ELSE {}
 
-\* The instances of Compact that self owes.
+\* The instances of Compact that are pending at self.
 Owed_Compact(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN {<<i>>
@@ -5121,7 +5121,7 @@ Owed_Compact(self) ==
                      /\ applied[self] >= i + period}}
   ELSE {}
 
-\* The instances of Answer that self owes.
+\* The instances of Answer that are pending at self.
 Owed_Answer(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {{<<c, q>>
@@ -5135,7 +5135,7 @@ Owed_Answer(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Settle that self owes.
+\* The instances of Settle that are pending at self.
 Owed_Settle(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {{<<c, q>>
@@ -5147,7 +5147,7 @@ Owed_Settle(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Attest that self owes.
+\* The instances of Attest that are pending at self.
 Owed_Attest(self) ==
   IF self \notin crashed /\ started_Replica[self]
   THEN UNION {UNION {UNION {{<<p, q, t, leads>>
@@ -5161,7 +5161,7 @@ Owed_Attest(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Confirm that self owes.
+\* The instances of Confirm that are pending at self.
 Owed_Confirm(self) ==
   IF self \notin crashed /\ started_Replica[self] /\ Replica_recovered[self]
   THEN UNION {LET w == [asker |-> self, n |-> x.n, term |-> x.term]

@@ -168,7 +168,7 @@ AsHeldBy(n2, S) ==
   {[by |-> stm.by, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> stm.rec]
      : stm \in {stm \in S : n2 \in stm.to \/ n2 \in stm.aud \/ ANYONE \in stm.aud}}
 
-\* The Heartbeat statements that can come to n, a liar's in the forms that n asks for.
+\* The Heartbeat statements that can come to n, a Byzantine node's in the forms that n asks for.
 OfferedHeartbeat(n2) == AsHeldBy(n2, publishedHeartbeat)
 
 \* The statements of S that n publishes for itself among others: it holds them at once.
@@ -209,7 +209,7 @@ PromisedRequestVote(S) == S.by \notin crashed
 \* Whether the issuer of the Vote statement S still sees to it that it arrives.
 PromisedVote(S) == S.by \notin crashed
 
-\* What stays retired when S is published: if its issuer had retired it, it is sent to everyone again.
+\* What stays retired when S is published: if its issuer had retired it, it is retransmitted to everyone.
 Republished(retired, S) ==
   IF [at |-> S.by, stm |-> S] \in retired THEN {r2 \in retired : r2.stm # S} ELSE retired
 
@@ -356,7 +356,7 @@ SureVote(n2) ==
                        /\ [at |-> n2, stm |-> stm] \notin retiredVote
                        /\ stm.by = n2 \/ PromisedVote(stm)}}
 
-\* The Alive statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Alive statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesAlive(n2, i2, mine, B2, x) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedAlive :
@@ -365,7 +365,7 @@ UsesAlive(n2, i2, mine, B2, x) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Append statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Append statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesAppend(n2, i2, mine, B2, x) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedAppend :
@@ -374,7 +374,7 @@ UsesAppend(n2, i2, mine, B2, x) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Appended statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Appended statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesAppended(n2, i2, mine, B2, x) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedAppended :
@@ -383,7 +383,7 @@ UsesAppended(n2, i2, mine, B2, x) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Install statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Install statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesInstall(n2, i2, mine, B2, x) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedInstall :
@@ -392,7 +392,7 @@ UsesInstall(n2, i2, mine, B2, x) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The PreVote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The PreVote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesPreVote(n2, i2, mine, B2, x) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedPreVote :
@@ -401,7 +401,7 @@ UsesPreVote(n2, i2, mine, B2, x) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Reply statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Reply statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesReply(n2, i2, mine, B2, x) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedReply :
@@ -410,7 +410,7 @@ UsesReply(n2, i2, mine, B2, x) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Request statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Request statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesRequest(n2, i2, mine, B2, x) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedRequest :
@@ -419,7 +419,7 @@ UsesRequest(n2, i2, mine, B2, x) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The RequestPreVote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The RequestPreVote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesRequestPreVote(n2, i2, mine, B2, x) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedRequestPreVote :
@@ -428,7 +428,7 @@ UsesRequestPreVote(n2, i2, mine, B2, x) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The RequestVote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The RequestVote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesRequestVote(n2, i2, mine, B2, x) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedRequestVote :
@@ -437,7 +437,7 @@ UsesRequestVote(n2, i2, mine, B2, x) ==
                   /\ n2 \in stm.to \/ (~mine /\ (n2 \in stm.aud \/ ANYONE \in stm.aud))
                   /\ Covers(stm.aud, B2)}}
 
-\* The Vote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Vote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesVote(n2, i2, mine, B2, x) ==
   {[by |-> i2, mine |-> n2 \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedVote :
@@ -2661,7 +2661,7 @@ Settle(self) ==  \* RaftService.mommie:389
                                            publishedAlive, publishedAppend, publishedInstall,
                                            publishedAppended, mayCrash, crashed>>
 
-\* Timeout, where nothing that is promised and has not arrived would have prevented it.
+\* Timeout, if nothing that is promised and has not arrived would have prevented it.
 Timely_Timeout(self) ==  \* RaftService.mommie:207
   /\ self \notin crashed
   /\ status[self] # "Leader"
@@ -2923,7 +2923,7 @@ Timely_Timeout(self) ==  \* RaftService.mommie:207
                                  publishedAppend, publishedInstall, publishedAppended, mayCrash,
                                  crashed>>
 
-\* Tick, where nothing that is promised and has not arrived would have prevented it.
+\* Tick, if nothing that is promised and has not arrived would have prevented it.
 Timely_Tick(self) ==  \* RaftService.mommie:266
   /\ self \notin crashed
   /\ status[self] = "Leader"
@@ -3093,7 +3093,7 @@ Crash(self) ==
 ------------------------------------------------------------------------------
 \* TIMELY: timeouts wait until the system is idle.
 
-\* The instances of Accept that self owes once what is promised has arrived.
+\* The instances of Accept that are pending at self once what is promised has arrived.
 Work_Accept(self) ==
   IF self \notin crashed
   THEN {<<r>>
@@ -3109,7 +3109,7 @@ Work_Accept(self) ==
                      /\ r.stamp = issued[self]}}
   ELSE {}
 
-\* The instances of GrantPreVote that self owes once what is promised has arrived.
+\* The instances of GrantPreVote that are pending at self once what is promised has arrived.
 Work_GrantPreVote(self) ==
   IF self \notin crashed
   THEN UNION {{<<p, r>>
@@ -3120,7 +3120,7 @@ Work_GrantPreVote(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Campaign that self owes once what is promised has arrived.
+\* The instances of Campaign that are pending at self once what is promised has arrived.
 Work_Campaign(self) ==
   IF self \notin crashed
   THEN IF IsPositive(majority)
@@ -3140,7 +3140,7 @@ Work_Campaign(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of GrantVote that self owes once what is promised has arrived.
+\* The instances of GrantVote that are pending at self once what is promised has arrived.
 Work_GrantVote(self) ==
   IF self \notin crashed
   THEN UNION {{<<p, r>>
@@ -3152,7 +3152,7 @@ Work_GrantVote(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Lead that self owes once what is promised has arrived.
+\* The instances of Lead that are pending at self once what is promised has arrived.
 Work_Lead(self) ==
   IF self \notin crashed
   THEN IF IsPositive(majority)
@@ -3171,7 +3171,7 @@ Work_Lead(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Follow that self owes once what is promised has arrived.
+\* The instances of Follow that are pending at self once what is promised has arrived.
 Work_Follow(self) ==
   IF self \notin crashed
   THEN UNION {{<<l, h>>
@@ -3183,7 +3183,7 @@ Work_Follow(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of Track that self owes once what is promised has arrived.
+\* The instances of Track that are pending at self once what is promised has arrived.
 Work_Track(self) ==
   IF self \notin crashed /\ status[self] = "Leader"
   THEN UNION {{<<f, a>>
@@ -3195,7 +3195,7 @@ Work_Track(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Assign that self owes once what is promised has arrived.
+\* The instances of Assign that are pending at self once what is promised has arrived.
 Work_Assign(self) ==
   IF self \notin crashed /\ status[self] = "Leader"
   THEN UNION {UNION {{<<c, q, t>>
@@ -3210,7 +3210,7 @@ Work_Assign(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Replicate that self owes once what is promised has arrived.
+\* The instances of Replicate that are pending at self once what is promised has arrived.
 Work_Replicate(self) ==
   IF self \notin crashed /\ status[self] = "Leader"
   THEN UNION {UNION {{<<t, f, prev>>
@@ -3225,7 +3225,7 @@ Work_Replicate(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of SendSnapshot that self owes once what is promised has arrived.
+\* The instances of SendSnapshot that are pending at self once what is promised has arrived.
 Work_SendSnapshot(self) ==
   IF self \notin crashed /\ status[self] = "Leader"
   THEN UNION {UNION {{<<t, f, b>>
@@ -3237,7 +3237,7 @@ Work_SendSnapshot(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of Extend that self owes once what is promised has arrived.
+\* The instances of Extend that are pending at self once what is promised has arrived.
 Work_Extend(self) ==
   IF self \notin crashed
   THEN UNION {{<<l, a>>
@@ -3249,7 +3249,7 @@ Work_Extend(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of InstallSnapshot that self owes once what is promised has arrived.
+\* The instances of InstallSnapshot that are pending at self once what is promised has arrived.
 Work_InstallSnapshot(self) ==
   IF self \notin crashed
   THEN UNION {{<<l, s>>
@@ -3261,7 +3261,7 @@ Work_InstallSnapshot(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of Advance that self owes once what is promised has arrived.
+\* The instances of Advance that are pending at self once what is promised has arrived.
 Work_Advance(self) ==
   IF self \notin crashed
   THEN UNION {{<<f, a>>
@@ -3273,7 +3273,7 @@ Work_Advance(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Commit that self owes once what is promised has arrived.
+\* The instances of Commit that are pending at self once what is promised has arrived.
 Work_Commit(self) ==
   IF self \notin crashed /\ status[self] = "Leader"
   THEN {<<i>>
@@ -3284,7 +3284,7 @@ Work_Commit(self) ==
                      /\ termAt(self, i) = term[self]}}
   ELSE {}
 
-\* The instances of Answer that self owes once what is promised has arrived.
+\* The instances of Answer that are pending at self once what is promised has arrived.
 Work_Answer(self) ==
   IF self \notin crashed /\ status[self] = "Leader"
   THEN UNION {{<<c, q>>
@@ -3298,7 +3298,7 @@ Work_Answer(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Settle that self owes once what is promised has arrived.
+\* The instances of Settle that are pending at self once what is promised has arrived.
 Work_Settle(self) ==
   IF self \notin crashed
   THEN UNION {{<<c, q>>
@@ -3360,9 +3360,9 @@ Next ==
   \/ \E self \in C \cup R : Crash(self)
 
 ------------------------------------------------------------------------------
-\* Fairness: what is owed does not stay owed for ever. What is owed of a step is a set that changes when the step is done.
+\* Fairness: no step stays pending for ever. The pending instances of a step are a set that changes when the step is taken.
 
-\* The instances of Accept that self owes.
+\* The instances of Accept that are pending at self.
 Owed_Accept(self) ==
   IF self \notin crashed
   THEN {<<r>>
@@ -3378,7 +3378,7 @@ Owed_Accept(self) ==
                      /\ r.stamp = issued[self]}}
   ELSE {}
 
-\* The instances of Timeout that self owes.
+\* The instances of Timeout that are pending at self.
 Owed_Timeout(self) ==
   IF self \notin crashed /\ status[self] # "Leader"
   THEN UNION {UNION {{<<t, n, k>>
@@ -3388,7 +3388,7 @@ Owed_Timeout(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of GrantPreVote that self owes.
+\* The instances of GrantPreVote that are pending at self.
 Owed_GrantPreVote(self) ==
   IF self \notin crashed
   THEN UNION {{<<p, r>>
@@ -3399,7 +3399,7 @@ Owed_GrantPreVote(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Campaign that self owes.
+\* The instances of Campaign that are pending at self.
 Owed_Campaign(self) ==
   IF self \notin crashed
   THEN IF IsPositive(majority)
@@ -3419,7 +3419,7 @@ Owed_Campaign(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of GrantVote that self owes.
+\* The instances of GrantVote that are pending at self.
 Owed_GrantVote(self) ==
   IF self \notin crashed
   THEN UNION {{<<p, r>>
@@ -3431,7 +3431,7 @@ Owed_GrantVote(self) ==
                 : p \in R}
   ELSE {}
 
-\* The instances of Lead that self owes.
+\* The instances of Lead that are pending at self.
 Owed_Lead(self) ==
   IF self \notin crashed
   THEN IF IsPositive(majority)
@@ -3450,13 +3450,13 @@ Owed_Lead(self) ==
        ELSE {}
   ELSE {}
 
-\* The instances of Tick that self owes.
+\* The instances of Tick that are pending at self.
 Owed_Tick(self) ==
   IF self \notin crashed /\ status[self] = "Leader" /\ beat[self] < maxBeat
   THEN IF ~Idle_Tick(self, <<>>) THEN {<<>>} ELSE {}
   ELSE {}
 
-\* The instances of Follow that self owes.
+\* The instances of Follow that are pending at self.
 Owed_Follow(self) ==
   IF self \notin crashed
   THEN UNION {{<<l, h>>
@@ -3467,7 +3467,7 @@ Owed_Follow(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of Track that self owes.
+\* The instances of Track that are pending at self.
 Owed_Track(self) ==
   IF self \notin crashed /\ status[self] = "Leader"
   THEN UNION {{<<f, a>>
@@ -3479,7 +3479,7 @@ Owed_Track(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Assign that self owes.
+\* The instances of Assign that are pending at self.
 Owed_Assign(self) ==
   IF self \notin crashed /\ status[self] = "Leader"
   THEN UNION {UNION {{<<c, q, t>>
@@ -3494,7 +3494,7 @@ Owed_Assign(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Replicate that self owes.
+\* The instances of Replicate that are pending at self.
 Owed_Replicate(self) ==
   IF self \notin crashed /\ status[self] = "Leader"
   THEN UNION {UNION {{<<t, f, prev>>
@@ -3509,7 +3509,7 @@ Owed_Replicate(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of SendSnapshot that self owes.
+\* The instances of SendSnapshot that are pending at self.
 Owed_SendSnapshot(self) ==
   IF self \notin crashed /\ status[self] = "Leader"
   THEN UNION {UNION {{<<t, f, b>>
@@ -3521,7 +3521,7 @@ Owed_SendSnapshot(self) ==
                 : t \in {term[self]}}
   ELSE {}
 
-\* The instances of Extend that self owes.
+\* The instances of Extend that are pending at self.
 Owed_Extend(self) ==
   IF self \notin crashed
   THEN UNION {{<<l, a>>
@@ -3533,7 +3533,7 @@ Owed_Extend(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of InstallSnapshot that self owes.
+\* The instances of InstallSnapshot that are pending at self.
 Owed_InstallSnapshot(self) ==
   IF self \notin crashed
   THEN UNION {{<<l, s>>
@@ -3545,7 +3545,7 @@ Owed_InstallSnapshot(self) ==
                 : l \in R}
   ELSE {}
 
-\* The instances of Advance that self owes.
+\* The instances of Advance that are pending at self.
 Owed_Advance(self) ==
   IF self \notin crashed
   THEN UNION {{<<f, a>>
@@ -3557,7 +3557,7 @@ Owed_Advance(self) ==
                 : f \in R}
   ELSE {}
 
-\* The instances of Commit that self owes.
+\* The instances of Commit that are pending at self.
 Owed_Commit(self) ==
   IF self \notin crashed /\ status[self] = "Leader"
   THEN {<<i>>
@@ -3568,7 +3568,7 @@ Owed_Commit(self) ==
                      /\ termAt(self, i) = term[self]}}
   ELSE {}
 
-\* The instances of Answer that self owes.
+\* The instances of Answer that are pending at self.
 Owed_Answer(self) ==
   IF self \notin crashed /\ status[self] = "Leader"
   THEN UNION {{<<c, q>>
@@ -3582,7 +3582,7 @@ Owed_Answer(self) ==
                 : c \in C}
   ELSE {}
 
-\* The instances of Settle that self owes.
+\* The instances of Settle that are pending at self.
 Owed_Settle(self) ==
   IF self \notin crashed
   THEN UNION {{<<c, q>>

@@ -68,7 +68,7 @@ SentDecision(n, i) == {stm.rec : stm \in {stm \in publishedDecision : stm.by = i
 \* The Vote records that i shows to n as one of its verifiers.
 SentVote(n, i) == {stm.rec : stm \in {stm \in publishedVote : stm.by = i /\ n \in stm.to}}
 
-\* The Vote statements that n uses, one of them, when i shows it x; of a liar's the weakest that was asked for.
+\* The Vote statements that n uses, one of them, when i shows it x; of a Byzantine node's the weakest that was asked for.
 UsesVote(n, i, mine, B2, x) ==
   {[by |-> i, mine |-> n \in stm.to, aud |-> stm.aud, rec |-> x]
      : stm \in {stm \in publishedVote :

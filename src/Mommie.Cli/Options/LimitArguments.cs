@@ -13,7 +13,8 @@ internal sealed class LimitArguments
     private const string Default = "default";
 
     internal LimitArguments(
-        string description = "Override HostLimits on every node, such as IssuerBytes=256M; `default` removes an override"
+        string description =
+            "Override HostLimits on every node, such as IssuerBytes=256M; `default` removes an override"
     )
     {
         Option = new("--limit")

@@ -108,7 +108,9 @@ internal sealed class RunArguments
             if (faults.NeedsLog(result) && result.GetValue(logMode) == LogMode.None)
                 result.AddError("--restart does not go with --log-mode none: a node without a log cannot start again");
             if (limits.NamesIn(result).FirstOrDefault(name => name != Quota) is { } name)
-                result.AddError($"`run` sets only the limit {Quota}, found {name}: `mommie keys --limit` sets the others");
+                result.AddError(
+                    $"`run` sets only the limit {Quota}, found {name}: `mommie keys --limit` sets the others"
+                );
             if (!result.GetValue(shell))
                 return;
             foreach (var other in new Option[] { requests, seconds, call, calls })

@@ -152,7 +152,7 @@ internal interface IPbftServiceExterns
     void Restore(AppState s);
 }
 
-/// <summary>Tells a trace what the application answers.</summary>
+/// <summary>Records the application's answers in a trace.</summary>
 internal sealed class PbftServiceTracedExterns(IPbftServiceExterns application, NodeSetting setting)
     : global::Mommie.Runtime.Nodes.TracedExterns<IPbftServiceExterns>(application, setting), IPbftServiceExterns
 {
@@ -201,7 +201,7 @@ internal static class PbftServiceFunctions
                 )
             )).ToValueMap();
 
-    /// <summary>Throws where an ASSUME of the program does not hold of the constants.</summary>
+    /// <summary>Throws if an ASSUME of the program does not hold of the constants.</summary>
     public static void CheckAssumptions(this IPbftServiceScope scope)
     {
         if (!checked(scope.Constants.R.Size == 3L * scope.Constants.F + 1L && scope.Constants.F >= 1L))

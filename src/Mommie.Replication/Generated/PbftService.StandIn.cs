@@ -35,12 +35,12 @@ internal sealed record NamedAppState(string Name) : AppState
     public override string ToString() => Name;
 }
 
-/// <summary>Plays the application of PROGRAM PbftService where nobody wrote one.</summary>
+/// <summary>Stands in for the application of PROGRAM PbftService if none is given.</summary>
 internal sealed class PbftServiceStandIn : StandIn, IPbftServiceExterns, IPbftServiceFormats
 {
     private PbftServiceConstants constants = null!;
 
-    /// <summary>Tells the constants, from which results are taken.</summary>
+    /// <summary>Supplies the constants, from which results are taken.</summary>
     public void Use(PbftServiceConstants deployed)
     {
         constants = deployed;

@@ -483,7 +483,7 @@ internal sealed record NewView(long V, ValueMap<long, long> Locked) : IRecord
     }
 }
 
-/// <summary>The univalent part of RECORD Stable: what the issuers of a quorum agree on where other fields are each issuer's own.</summary>
+/// <summary>The univalent part of RECORD Stable: what the issuers of a quorum agree on when other fields are each issuer's own.</summary>
 internal sealed record StablePart() : IRecord
 {
     /// <inheritdoc/>
@@ -503,7 +503,7 @@ internal sealed record StablePart() : IRecord
     }
 }
 
-/// <summary>The univalent part of RECORD ViewChange: what the issuers of a quorum agree on where other fields are each issuer's own.</summary>
+/// <summary>The univalent part of RECORD ViewChange: what the issuers of a quorum agree on when other fields are each issuer's own.</summary>
 internal sealed record ViewChangePartV(long V) : IRecord
 {
     /// <inheritdoc/>

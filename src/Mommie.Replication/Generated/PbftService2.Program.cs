@@ -168,7 +168,7 @@ internal interface IPbftService2Externs
     void Restore(AppState s);
 }
 
-/// <summary>Tells a trace what the application answers.</summary>
+/// <summary>Records the application's answers in a trace.</summary>
 internal sealed class PbftService2TracedExterns(IPbftService2Externs application, NodeSetting setting)
     : global::Mommie.Runtime.Nodes.TracedExterns<IPbftService2Externs>(application, setting), IPbftService2Externs
 {
@@ -217,7 +217,7 @@ internal static class PbftService2Functions
                 )
             )).ToValueMap();
 
-    /// <summary>Throws where an ASSUME of the program does not hold of the constants.</summary>
+    /// <summary>Throws if an ASSUME of the program does not hold of the constants.</summary>
     public static void CheckAssumptions(this IPbftService2Scope scope)
     {
         if (!checked(scope.Constants.R.Size == 3L * scope.Constants.F + 1L && scope.Constants.F >= 1L))

@@ -160,7 +160,7 @@ internal interface IRaftServiceExterns
     void Restore(AppState s);
 }
 
-/// <summary>Tells a trace what the application answers.</summary>
+/// <summary>Records the application's answers in a trace.</summary>
 internal sealed class RaftServiceTracedExterns(IRaftServiceExterns application, NodeSetting setting)
     : global::Mommie.Runtime.Nodes.TracedExterns<IRaftServiceExterns>(application, setting), IRaftServiceExterns
 {
@@ -192,7 +192,7 @@ internal static class RaftServiceFunctions
     public static long Majority(this IRaftServiceScope scope) =>
         checked(Integers.Divide(scope.Constants.R.Size, 2L) + 1L);
 
-    /// <summary>Throws where an ASSUME of the program does not hold of the constants.</summary>
+    /// <summary>Throws if an ASSUME of the program does not hold of the constants.</summary>
     public static void CheckAssumptions(this IRaftServiceScope scope)
     {
         if (!(scope.Constants.Batch >= 1L

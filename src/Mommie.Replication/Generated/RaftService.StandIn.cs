@@ -35,12 +35,12 @@ internal sealed record NamedAppState(string Name) : AppState
     public override string ToString() => Name;
 }
 
-/// <summary>Plays the application of PROGRAM RaftService where nobody wrote one.</summary>
+/// <summary>Stands in for the application of PROGRAM RaftService if none is given.</summary>
 internal sealed class RaftServiceStandIn : StandIn, IRaftServiceExterns, IRaftServiceFormats
 {
     private RaftServiceConstants constants = null!;
 
-    /// <summary>Tells the constants, from which results are taken.</summary>
+    /// <summary>Supplies the constants, from which results are taken.</summary>
     public void Use(RaftServiceConstants deployed)
     {
         constants = deployed;

@@ -195,7 +195,7 @@ internal interface IRaftService2Externs
     void Restore(AppState s);
 }
 
-/// <summary>Tells a trace what the application answers.</summary>
+/// <summary>Records the application's answers in a trace.</summary>
 internal sealed class RaftService2TracedExterns(IRaftService2Externs application, NodeSetting setting)
     : global::Mommie.Runtime.Nodes.TracedExterns<IRaftService2Externs>(application, setting), IRaftService2Externs
 {
@@ -227,7 +227,7 @@ internal static class RaftService2Functions
     public static long Majority(this IRaftService2Scope scope) =>
         checked(Integers.Divide(scope.Constants.R.Size, 2L) + 1L);
 
-    /// <summary>Throws where an ASSUME of the program does not hold of the constants.</summary>
+    /// <summary>Throws if an ASSUME of the program does not hold of the constants.</summary>
     public static void CheckAssumptions(this IRaftService2Scope scope)
     {
         if (!(scope.Constants.Batch >= 1L

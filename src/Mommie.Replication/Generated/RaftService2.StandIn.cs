@@ -35,12 +35,12 @@ internal sealed record NamedAppState(string Name) : AppState
     public override string ToString() => Name;
 }
 
-/// <summary>Plays the application of PROGRAM RaftService2 where nobody wrote one.</summary>
+/// <summary>Stands in for the application of PROGRAM RaftService2 if none is given.</summary>
 internal sealed class RaftService2StandIn : StandIn, IRaftService2Externs, IRaftService2Formats
 {
     private RaftService2Constants constants = null!;
 
-    /// <summary>Tells the constants, from which results are taken.</summary>
+    /// <summary>Supplies the constants, from which results are taken.</summary>
     public void Use(RaftService2Constants deployed)
     {
         constants = deployed;

@@ -8,7 +8,11 @@ internal static partial class HostLog
     [LoggerMessage(1, LogLevel.Information, "{Node} runs {Program} under {Deployment}")]
     public static partial void Started(ILogger logger, Principal node, string program, string deployment);
 
-    [LoggerMessage(2, LogLevel.Warning, "{Deployment} is {Verdict}, not proved: {Node} runs it because unproved deployments are allowed")]
+    [LoggerMessage(
+        2,
+        LogLevel.Warning,
+        "{Deployment} is {Verdict}, not proved: {Node} runs it because unproved deployments are allowed"
+    )]
     public static partial void Unproved(ILogger logger, string deployment, string verdict, Principal node);
 
     [LoggerMessage(3, LogLevel.Critical, "{Node} has stopped: {Reason}")]

@@ -131,9 +131,7 @@ public sealed class WireWriter(PrincipalTable principals)
         var status = Utf8.FromUtf16(text, Reserve(length), out _, out var written, replaceInvalidSequences: false);
         if (status != System.Buffers.OperationStatus.Done)
         {
-            throw new SpecificationException(
-                "a string with an unpaired surrogate cannot be encoded"
-            );
+            throw new SpecificationException("a string with an unpaired surrogate cannot be encoded");
         }
 
         Length += written;

@@ -24,6 +24,6 @@ public sealed class ProgramVersionTests
         var edited = Assert.Throws<SettingException>(() =>
             ServiceProtocol.Of(plan with { Program = name, ProgramHash = "00" })
         );
-        Assert.Contains($"another text of {name}", edited.Message);
+        Assert.Contains($"another version of {name}", edited.Message);
     }
 }

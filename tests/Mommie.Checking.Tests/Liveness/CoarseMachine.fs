@@ -71,7 +71,7 @@ let tests: Test =
             test "decides a property whose exact machine is too large" {
                 let result = check (voting 3 "0 .. 20")
                 Expect.equal (word result) "holds" "verdict"
-                Expect.exists result.Bounds _.Contains("coarse machine") "the report says so"
+                Expect.exists result.Bounds _.Contains("coarse liveness search") "the report says so"
             }
 
             test "its counterexample is a run of the exact machine" {
@@ -79,7 +79,7 @@ let tests: Test =
                 let program = typed text
                 let result = checkWith { defaults with WalksBeside = false } text
                 Expect.equal (word result) "violated" "verdict"
-                Expect.exists result.Bounds _.Contains("coarse machine") "the report says so"
+                Expect.exists result.Bounds _.Contains("coarse liveness search") "the report says so"
 
                 match Replay.replay program (Runs.Recording.violation "test.mommie" "" program result).Value with
                 | Ok Replay.Outcome.Accepted -> ()

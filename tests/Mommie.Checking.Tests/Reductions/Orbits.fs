@@ -151,7 +151,10 @@ let private graphs (n: int) : string =
 /// A random program that relates principals and values through variables, statements, lies and RETIRE, with its classes.
 let private generate (seed: int) : string list list * string =
     let random = Random seed
-    let pick (choices: 'T list) : 'T = Mommie.Testing.Choices.pick random choices
+
+    let pick (choices: 'T list) : 'T =
+        Mommie.Testing.Choices.pick random choices
+
     let replicas, values = pick [ 5, 1; 4, 2; 3, 3; 2, 4 ]
     let classes = [ names "r" replicas; names "v" values ]
 

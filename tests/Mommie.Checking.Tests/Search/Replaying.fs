@@ -131,8 +131,11 @@ let tests =
             mutation "a change left out" 2 "the trace does not say so" (fun r ->
                 r |> change 2 (fun s -> { s with Changes = s.Changes.Tail }))
 
-            mutation "a first step removed" 1 "c1 has not published Request(c1, 1, a), and it does not lie" (fun r ->
-                r |> withSteps r.Trace.Steps.Tail)
+            mutation
+                "a first step removed"
+                1
+                "c1 has not published Request(c1, 1, a), and it is not Byzantine"
+                (fun r -> r |> withSteps r.Trace.Steps.Tail)
 
             mutation "steps swapped" 1 "c1 has not published" (fun r ->
                 match r.Trace.Steps with

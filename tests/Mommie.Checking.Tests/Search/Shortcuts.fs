@@ -82,7 +82,9 @@ let private compareAlong (what: string) (walks: int, steps: int) (program: Progr
 /// A trigger of two patterns. Slots, fields, the patterns' conditions and WHERE may each be undefined.
 let private joining (seed: int) : string =
     let random = Random seed
-    let pick (options: string list) : string = Mommie.Testing.Choices.pick random options
+
+    let pick (options: string list) : string =
+        Mommie.Testing.Choices.pick random options
 
     let condition =
         pick

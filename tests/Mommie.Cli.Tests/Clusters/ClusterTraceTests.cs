@@ -43,7 +43,7 @@ public sealed class ClusterTraceTests : IDisposable
     {
         var said = Replay(ExitCode.Ok);
         Assert.Contains("6 traces merged", said);
-        Assert.DoesNotContain("was believed", said);
+        Assert.DoesNotContain("trusts the statements", said);
         Assert.DoesNotContain("MOM4103", said);
         var shown = Tool.Run(["trace", .. Files()]);
         Assert.Equal(ExitCode.Ok, shown.Code);
@@ -54,7 +54,7 @@ public sealed class ClusterTraceTests : IDisposable
     public void Who_has_no_trace_is_believed_and_the_report_says_so()
     {
         traces.Remove("r1");
-        Assert.Contains("what others say was believed", Replay(ExitCode.Ok));
+        Assert.Contains("trusts the statements of other nodes", Replay(ExitCode.Ok));
     }
 
     [Fact]
@@ -82,7 +82,7 @@ public sealed class ClusterTraceTests : IDisposable
     [InlineData("\"epoch\":\"", "\"epoch\":\"0", "other keys")]
     [InlineData("\"programHash\":\"", "\"programHash\":\"0", "another program")]
     [InlineData("f = 1;", "f = 0;", "other principals or constants")]
-    [InlineData("\"nodes\":[\"r3\"]", "\"nodes\":[\"r2\"]", "it tells of r2, and so does")]
+    [InlineData("\"nodes\":[\"r3\"]", "\"nodes\":[\"r2\"]", "it covers r2, and so does")]
     public void Traces_that_are_not_of_one_run_are_not_merged(string text, string other, string reason)
     {
         traces["r3"] = traces["r3"].Replace(text, other);

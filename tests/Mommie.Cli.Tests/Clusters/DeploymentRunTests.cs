@@ -40,7 +40,7 @@ public sealed partial class DeploymentRunTests
         Assert.Matches("(requests/s \\(60 of 60 in|([0-9]+) of \\2 OUTPUTs? came)", run.Output);
         var replay = Tool.Run("replay", source, traces);
         Assert.True(replay.Code == ExitCode.Ok, replay.Output + replay.Error);
-        Assert.DoesNotContain("was believed", replay.Output);
+        Assert.DoesNotContain("trusts the statements", replay.Output);
     }
 
     [GeneratedRegex("DEPLOYMENT \\w+ FOR (\\w+)")]

@@ -182,7 +182,7 @@ public sealed class FormTests : IDisposable
     public void Texts_that_look_the_same_are_told_apart()
     {
         var (_, output) = Answer(Utf8(Program.Replace("!= \"ok\"", "!= \"o\u00ADk\"")), null);
-        Assert.Contains("warning MOM1039: this text looks like the one on line 6", output);
+        Assert.Contains("warning MOM1039: this string looks like the one on line 6", output);
         Assert.Contains("U+00AD", output);
     }
 

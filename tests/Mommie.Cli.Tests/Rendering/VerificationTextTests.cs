@@ -67,7 +67,7 @@ public sealed class VerificationTextTests
         foreach (var names in facts)
         {
             var scope = names.Count() == subjects.Count ? "all" : string.Join(", ", names);
-            var line = Assert.Single(Lines.Value, l => l.Contains(names.Key, StringComparison.Ordinal));
+            var line = Assert.Single(Lines.Value, l => l.Contains(" " + names.Key, StringComparison.Ordinal));
             Assert.Matches($@"^{label} \({scope}\) +{Regex.Escape(names.Key)}", line);
         }
     }

@@ -13,7 +13,7 @@ public sealed class OwnAnswerTests : IAsyncDisposable
     private static readonly Principal C1 = new("c1");
 
     private readonly Cluster cluster = new(replicas: 1);
-    private readonly MemoryDisk disk = new();
+    private MemoryDisk disk = new();
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -56,7 +56,7 @@ public sealed class OwnAnswerTests : IAsyncDisposable
             Assert.Equal(2L, await AskAsync(first, 1));
         }
 
-        disk.Written = crashes ? atAnswer : disk.Written;
+        disk = crashes ? new(atAnswer) : disk;
         await using var gateway = Create();
         var outputs = new List<long>();
         gateway.Output += (_, output) => outputs.Add((long)output.Arguments[0]);

@@ -108,7 +108,10 @@ public sealed class CompactionTests : IDisposable
         }
 
         using var again = Open(disk);
-        Assert.Contains("the snapshot in log is damaged", Assert.Throws<LogException>(() => Contents(again)).Message);
+        Assert.Contains(
+            "the snapshot in r1/log is damaged",
+            Assert.Throws<LogException>(() => Contents(again)).Message
+        );
     }
 
     // Returns the groups whose commit was reported. One of them is committed while a snapshot is being written.

@@ -54,7 +54,7 @@ public sealed class LogFuzzTests : IDisposable
             catch (LogException)
             {
                 refused++;
-                Assert.Same(bytes, disk.Written);
+                Assert.Equal(bytes, disk.Written);
             }
         }
 

@@ -130,7 +130,7 @@ public sealed class ClusterTests
             }
 
             await Cluster.UntilAsync(async () => (await client.StatusAsync()).GivenUp.ContainsKey(slow));
-            Assert.Contains(cluster.Log.Messages, m => m.Text.StartsWith("c1 gives up r1, which is owed"));
+            Assert.Contains(cluster.Log.Messages, m => m.Text.StartsWith("c1 stops waiting for r1, which has"));
         }
         finally
         {
@@ -155,7 +155,7 @@ public sealed class ClusterTests
         await cluster.StopAsync(cluster.Replicas[1]);
         await client.CallAsync(EchoProgram.AskFor(3), TestContext.Current.CancellationToken);
         await Cluster.UntilAsync(async () => (await client.StatusAsync()).GivenUp.Count == 2);
-        Assert.Contains(cluster.Log.Messages, m => m.Text.StartsWith("c1 gives up r3"));
+        Assert.Contains(cluster.Log.Messages, m => m.Text.StartsWith("c1 stops waiting for r3"));
     }
 
     [Fact]

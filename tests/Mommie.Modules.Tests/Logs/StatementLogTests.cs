@@ -128,7 +128,7 @@ public sealed class StatementLogTests
         disk.Room = disk.Length + 20;
         var error = await Assert.ThrowsAsync<LogException>(() => WriteAsync(log, "two"));
         Assert.Contains("No space left on device", error.Message);
-        Assert.Contains("start again", error.Message);
+        Assert.Contains("and restart", error.Message);
         await Assert.ThrowsAsync<LogException>(() => WriteAsync(log, "three"));
         disk.Room = long.MaxValue;
         Assert.Equal(["one"], Read(Open(disk)));

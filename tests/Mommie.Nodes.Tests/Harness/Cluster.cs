@@ -118,7 +118,9 @@ internal sealed class Cluster
     private Message? Next()
     {
         var first = Pending == 0 ? 0 : random?.Next(Pending) ?? 0;
-        var next = router.InFlight.FindIndex(first, IsDeliverable) is >= 0 and var later ? later : router.InFlight.FindIndex(IsDeliverable);
+        var next = router.InFlight.FindIndex(first, IsDeliverable) is >= 0 and var later
+            ? later
+            : router.InFlight.FindIndex(IsDeliverable);
         if (next < 0)
             return null;
         var message = router.InFlight[next];

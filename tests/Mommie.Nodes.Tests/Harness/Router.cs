@@ -18,7 +18,12 @@ internal sealed record DeliveryPolicy(
 }
 
 /// <summary>A statement in flight.</summary>
-internal sealed record Message(Principal To, WireStatement Statement, IReadOnlyList<WireStatement> Citing, bool IsCited = false)
+internal sealed record Message(
+    Principal To,
+    WireStatement Statement,
+    IReadOnlyList<WireStatement> Citing,
+    bool IsCited = false
+)
 {
     public Intake DeliverTo(INodeCore node)
     {

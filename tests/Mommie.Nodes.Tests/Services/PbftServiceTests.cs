@@ -99,7 +99,7 @@ public sealed class PbftServiceTests
         cluster.Reaches = (statement, to) => statement.Issuer.Name != "c1" || to == "r3";
         cluster.Submit("c1");
         cluster.Tick(10);
-        Assert.Equal(1, cluster.Outputs.Count);
+        Assert.Single(cluster.Outputs);
         AssertAll(Replicas, "view", 0);
     }
 
@@ -138,7 +138,7 @@ public sealed class PbftServiceTests
         AssertAll(Replicas[1..], "view", 1);
         cluster.Reaches = (statement, _) => !oldCommits.Contains(statement);
         cluster.Tick(1);
-        Assert.Equal(1, cluster.Outputs.Count);
+        Assert.Single(cluster.Outputs);
         Assert.Equal(cluster.Nodes["r1"].ApplicationState(), cluster.Nodes["r2"].ApplicationState());
     }
 
@@ -159,7 +159,7 @@ public sealed class PbftServiceTests
         Assert.Equal([2, 5, 10, 19, 28], entered);
         cluster.Reaches = (_, _) => true;
         cluster.Tick(1);
-        Assert.Equal(1, cluster.Outputs.Count);
+        Assert.Single(cluster.Outputs);
         AssertAll(Replicas, "backoff", 1);
     }
 

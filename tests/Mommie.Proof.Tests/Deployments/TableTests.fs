@@ -112,7 +112,7 @@ let rows =
             Guilty = [ "TRUST", "TTP(r1)"; "AUDIT-SOUND", "TTP(r1)" ]
             Words =
                 [
-                    "TRUST", [ "r1 may be corrupt"; "r1 attests"; "made up" ]
+                    "TRUST", [ "r1 may be corrupt"; "r1 attests"; "forged" ]
                     "AUDIT-SOUND", [ "r1 is corrupt"; "never published" ]
                 ]
         }
@@ -324,10 +324,15 @@ let batched =
               auditedProgram
               (hmac
                + "[Non-repudiation]\nC -> * : RSA;\n[Batching]\nC -> R : 64 / 1ms;\nPRIMARY -> R : 64 / 1ms;\n") with
-            Assumes = [ "SHA-256 is collision resistant"; "told apart by tags"; "carries its path" ]
+            Assumes =
+                [
+                    "SHA-256 is collision resistant"
+                    "distinguished by tags"
+                    "carries its path"
+                ]
         }
         { row "batches for everybody, under codes of a pair" plainProgram (hmac + "[Batching]\n* -> * : 64 / 1ms;\n") with
-            Assumes = [ "told apart by tags" ]
+            Assumes = [ "distinguished by tags" ]
         }
         { row
               "batches over a channel: several statements in one message"
@@ -340,7 +345,7 @@ let batched =
               "audited, TTP(z), what it hears and attests in batches"
               auditedProgram
               (trustedParty + partyLines + "[Batching]\nC -> z : 8 / 1ms;\nz -> R : 8 / 1ms;\n") with
-            Assumes = [ "z is trusted"; "told apart by tags" ]
+            Assumes = [ "z is trusted"; "distinguished by tags" ]
         }
         { row
               "batches are relayed"

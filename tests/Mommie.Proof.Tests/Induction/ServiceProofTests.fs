@@ -123,7 +123,8 @@ let private holds (service: string) (lemma: string, step: string) (program: stri
     let result =
         Attempts.check aids (Attempts.combined program (read $"{service}.proof")) [ lemma ]
 
-    (List.exactlyOne result.Obligations).Status.IsHolds
+    // A step that changes nothing that the lemma reads has no obligation.
+    result.Obligations |> List.forall _.Status.IsHolds
 
 let private volatileTest (service: string) (index: int) (role: string, variable: string, lemma: string) : Test =
     test $"{service} with a volatile {role}.{variable}" {

@@ -87,7 +87,7 @@ let acceptsForged w (tokens: Tokens) liars (s: Site) i n =
     |> List.exists (fun p ->
         List.contains n p.V
         && usesOf w i n s.Record
-           |> List.exists (fun use' -> useAccepts w tokens Byzantine nodes use' n p p))
+           |> List.exists (fun use' -> useAccepts w tokens liars use' n p p))
 
 // The line by which an auditor is convinced of what a verifier shows.
 let private evidenceFor (w: World) (s: Site) i verifier auditor =

@@ -114,7 +114,8 @@ let private known (e: Emission) (node: Plan.NodePlan) (self: Expr) (record: stri
 /// What a node owes of a transition: the instances enabled with what is sure in place of what is held. None where nobody has to fire it.
 /// `idle`: of a periodic transition, the predicate of the instances that are not owed because they can fire without effect.
 let owed (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) (idle: Definition option) : Definition option =
-    due e node plan idle (known e node) (fun name -> owedName e name, $"The instances of {name} that are pending at self.")
+    due e node plan idle (known e node) (fun name ->
+        owedName e name, $"The instances of {name} that are pending at self.")
 
 /// What a node will owe of a transition once its promised statements have arrived.
 let work (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) : Definition option =

@@ -1,5 +1,5 @@
-; Bracha, deployment group: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; Bracha, deployment group: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-154828bf: Initial, Broadcast
@@ -29,7 +29,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; N <-> N : GROUP-HMAC-SHA256
@@ -74,7 +74,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; N <-> N : GROUP-HMAC-SHA256
@@ -225,7 +225,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : GROUP-HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of GROUP-HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; GROUP-HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (role.Node p.n1)))
@@ -297,7 +297,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : GROUP-HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of GROUP-HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; GROUP-HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (role.Node p.n1)))
@@ -367,7 +367,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : GROUP-HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of GROUP-HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; GROUP-HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (distinct type.Echo type.other.1 type.other.2)))
@@ -431,7 +431,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : GROUP-HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of GROUP-HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; GROUP-HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (distinct type.Echo type.other.1 type.other.2)))
@@ -447,7 +447,7 @@
 
 ; ==== KEYS-506ea886: Initial, Broadcast
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of GROUP-HMAC-SHA256 for Initial, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of GROUP-HMAC-SHA256 for Initial, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : GROUP-HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -516,7 +516,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.GROUP-HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of GROUP-HMAC-SHA256 for Initial, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of GROUP-HMAC-SHA256 for Initial, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : GROUP-HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -614,7 +614,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -667,7 +667,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest

@@ -1,5 +1,5 @@
-; BrachaAuthenticated, deployment notaryNode: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; BrachaAuthenticated, deployment notaryNode: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-8f028f5c: Initial, Broadcast
@@ -29,7 +29,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
@@ -74,7 +74,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
@@ -423,7 +423,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (role.Node p.n1)))
@@ -495,7 +495,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (role.Node p.n1)))
@@ -569,7 +569,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (role.Node p.n1)))
@@ -640,7 +640,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (role.Node p.n1)))
@@ -709,7 +709,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (distinct type.Final type.other.1 type.other.2)))
@@ -773,7 +773,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; N <-> N : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (role.Node p))))
 (assert (=> roles (distinct type.Final type.other.1 type.other.2)))
@@ -789,7 +789,7 @@
 
 ; ==== KEYS-83ec10d9: Initial, Broadcast
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Initial, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Initial, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -858,7 +858,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Initial, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Initial, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -929,7 +929,7 @@
 
 ; ==== KEYS-0ef426b3: Echo, EchoInitial
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1012,7 +1012,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles constant.SENDER site auditors honest.a given.intended verifiers honest.n honest.i honest.const.SENDER applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1097,7 +1097,7 @@
 
 ; ==== KEYS-fd87755f: Echo, EchoInitial
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1178,7 +1178,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles constant.SENDER site auditors honest.a given.intended verifiers honest.n honest.const.SENDER applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1261,7 +1261,7 @@
 
 ; ==== KEYS-b3109ae2: Echo, EchoInitial
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1342,7 +1342,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles constant.SENDER site auditors honest.a given.intended verifiers honest.n honest.const.SENDER applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Echo, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; N <-> N : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1452,7 +1452,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -1505,7 +1505,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.SENDER () Bool) ; SENDER = n1
 (declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -3373,7 +3373,7 @@
 
 ; ==== TRUST-39fbbd9e: Echo, EchoInitial
 (reset)
-; TRUST: SENDER, on which TTP(SENDER) relies, never lies
+; TRUST: SENDER, on which TTP(SENDER) relies, is never Byzantine
 ; Echo: N -> N : TTP(SENDER)
 (set-logic UF)
 (declare-sort Principal 0)
@@ -3419,7 +3419,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles constant.SENDER site verifiers auditors applies line.non-repudiation.1))
 (reset)
-; TRUST: SENDER, on which TTP(SENDER) relies, never lies
+; TRUST: SENDER, on which TTP(SENDER) relies, is never Byzantine
 ; Echo: N -> N : TTP(SENDER)
 (set-logic UF)
 (declare-sort Principal 0)

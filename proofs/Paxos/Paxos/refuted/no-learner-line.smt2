@@ -1,5 +1,5 @@
-; Paxos, deployment noLearnerLine: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; Paxos, deployment noLearnerLine: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-301c0a86: Prepare, Phase1a
@@ -357,7 +357,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; P <-> A : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Proposer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Learner p))))))
@@ -433,7 +433,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; P <-> A : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Proposer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Learner p))))))
@@ -512,7 +512,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; P <-> A : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Proposer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Learner p))))))
@@ -590,7 +590,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; P <-> A : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Proposer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Learner p))))))
@@ -613,7 +613,7 @@
 
 ; ==== KEYS-17931627: Prepare, Phase1a
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; P <-> A : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -694,7 +694,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Proposer faults.lie.Acceptor faults.lie.Learner site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; P <-> A : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -777,7 +777,7 @@
 
 ; ==== KEYS-ba005719: Promise, Phase1b
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Promise, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Promise, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; P <-> A : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -860,7 +860,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Proposer faults.lie.Acceptor faults.lie.Learner site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Promise, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Promise, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; P <-> A : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)

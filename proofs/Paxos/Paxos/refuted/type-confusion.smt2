@@ -1,5 +1,5 @@
-; Paxos, deployment typeConfusion: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; Paxos, deployment typeConfusion: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-bcf160e4: Prepare, Phase1a
@@ -369,7 +369,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; P <-> A : PAIR
-(declare-fun tokens.PAIR () Bool) ; no two texts have one token of PAIR
+(declare-fun tokens.PAIR () Bool) ; PAIR is collision resistant
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Proposer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Learner p))))))
@@ -445,7 +445,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; P <-> A : PAIR
-(declare-fun tokens.PAIR () Bool) ; no two texts have one token of PAIR
+(declare-fun tokens.PAIR () Bool) ; PAIR is collision resistant
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Proposer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Learner p))))))
@@ -524,7 +524,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; P <-> A : PAIR
-(declare-fun tokens.PAIR () Bool) ; no two texts have one token of PAIR
+(declare-fun tokens.PAIR () Bool) ; PAIR is collision resistant
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Proposer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Learner p))))))
@@ -602,7 +602,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; P <-> A : PAIR
-(declare-fun tokens.PAIR () Bool) ; no two texts have one token of PAIR
+(declare-fun tokens.PAIR () Bool) ; PAIR is collision resistant
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Proposer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Learner p))))))
@@ -681,7 +681,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; A -> L : PAIR
-(declare-fun tokens.PAIR () Bool) ; no two texts have one token of PAIR
+(declare-fun tokens.PAIR () Bool) ; PAIR is collision resistant
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Proposer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Learner p))))))
@@ -757,7 +757,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; A -> L : PAIR
-(declare-fun tokens.PAIR () Bool) ; no two texts have one token of PAIR
+(declare-fun tokens.PAIR () Bool) ; PAIR is collision resistant
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Proposer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Acceptor p) (role.Learner p))))))
@@ -779,7 +779,7 @@
 
 ; ==== KEYS-3ee7e30e: Prepare, Phase1a
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of PAIR for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of PAIR for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; P <-> A : PAIR
 (set-logic UF)
 (declare-sort Principal 0)
@@ -861,7 +861,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Proposer faults.lie.Acceptor faults.lie.Learner site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.PAIR honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of PAIR for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of PAIR for Prepare, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; P <-> A : PAIR
 (set-logic UF)
 (declare-sort Principal 0)
@@ -945,7 +945,7 @@
 
 ; ==== KEYS-0709233c: Promise, Phase1b
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of PAIR for Promise, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of PAIR for Promise, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; P <-> A : PAIR
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1029,7 +1029,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Proposer faults.lie.Acceptor faults.lie.Learner site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.PAIR honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of PAIR for Promise, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of PAIR for Promise, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; P <-> A : PAIR
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1115,7 +1115,7 @@
 
 ; ==== KEYS-9ef5dfad: Accepted, Phase2b
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of PAIR for Accepted, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of PAIR for Accepted, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; A -> L : PAIR
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1197,7 +1197,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Proposer faults.lie.Acceptor faults.lie.Learner site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.PAIR honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of PAIR for Accepted, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of PAIR for Accepted, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; A -> L : PAIR
 (set-logic UF)
 (declare-sort Principal 0)

@@ -1,5 +1,5 @@
-; PrimaryBackupByzantine, deployment batchWithoutDelay: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; PrimaryBackupByzantine, deployment batchWithoutDelay: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-fed74448: Request, Submit
@@ -111,7 +111,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
@@ -161,7 +161,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
@@ -326,7 +326,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -392,7 +392,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -464,7 +464,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -538,7 +538,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -628,11 +628,11 @@
 (declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a text for it
-(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a text of another kind under the same key
+(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a preimage of it
+(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a message of another kind under the same key
 (declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun line.batching.1 () Bool) ; PRIMARY -> R : 64
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -727,11 +727,11 @@
 (declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a text for it
-(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a text of another kind under the same key
+(declare-fun given.path () Bool) ; a path has come to a digest of the tree, and shows a preimage of it
+(declare-fun given.sealed () Bool) ; what the sealer made the digest of: a statement of the batch, two digests of the tree, or a message of another kind under the same key
 (declare-fun typed () Bool) ; bytes decode to one record or to none (TYPED)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun line.batching.1 () Bool) ; PRIMARY -> R : 64
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -811,7 +811,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -879,7 +879,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -897,7 +897,7 @@
 
 ; ==== KEYS-c284b877: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -953,7 +953,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -986,7 +986,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles constant.PRIMARY site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens trees collisions.SHA-256 tags keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1042,7 +1042,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -1077,7 +1077,7 @@
 
 ; ==== KEYS-332c57f5: Order, Assign
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1133,7 +1133,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -1166,7 +1166,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles constant.PRIMARY site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens trees collisions.SHA-256 tags keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1222,7 +1222,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -1257,7 +1257,7 @@
 
 ; ==== KEYS-46bb97d3: Reply, Execute
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1314,7 +1314,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -1348,7 +1348,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles constant.PRIMARY site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens trees collisions.SHA-256 tags keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1405,7 +1405,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun keys-apart () Bool) ; each KEY of each mechanism has a key of its own for every choice of its parameters, and it serves nothing else (KEYS)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
@@ -1591,7 +1591,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -1652,7 +1652,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -1863,7 +1863,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -1947,7 +1947,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -2034,7 +2034,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -2120,7 +2120,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -2208,7 +2208,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -2294,7 +2294,7 @@
 (declare-fun honest-tokens () Bool) ; an honest principal makes tokens only for what it publishes, and never shows its keys
 (declare-fun trees () Bool) ; what a path shows under a sealed root is one of the statements under it, but for a collision or a tag mistaken (BIND)
 (declare-fun collisions.SHA-256 () Bool) ; SHA-256 is collision resistant
-(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are told apart by tags (BIND)
+(declare-fun tags () Bool) ; leaves and nodes of a batch's tree, its root, single statements and attestations are distinguished by tags (BIND)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -2665,7 +2665,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.n () Bool) ; n is honest
 (declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it
@@ -2721,7 +2721,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.n () Bool) ; n is honest
 (declare-fun given.intended () Bool) ; a receiver accepts nothing that is not for it

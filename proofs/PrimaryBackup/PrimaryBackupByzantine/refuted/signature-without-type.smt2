@@ -1,5 +1,5 @@
-; PrimaryBackupByzantine, deployment signatureWithoutType: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; PrimaryBackupByzantine, deployment signatureWithoutType: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-23670479: Request, Submit
@@ -111,7 +111,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; C <-> R : SIG
@@ -161,7 +161,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; C <-> R : SIG
@@ -326,7 +326,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : SIG
-(declare-fun tokens.SIG () Bool) ; no two texts have one token of SIG
+(declare-fun tokens.SIG () Bool) ; SIG is collision resistant
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -392,7 +392,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : SIG
-(declare-fun tokens.SIG () Bool) ; no two texts have one token of SIG
+(declare-fun tokens.SIG () Bool) ; SIG is collision resistant
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -464,7 +464,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; R <-> R : SIG
-(declare-fun tokens.SIG () Bool) ; no two texts have one token of SIG
+(declare-fun tokens.SIG () Bool) ; SIG is collision resistant
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -538,7 +538,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; R <-> R : SIG
-(declare-fun tokens.SIG () Bool) ; no two texts have one token of SIG
+(declare-fun tokens.SIG () Bool) ; SIG is collision resistant
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -611,7 +611,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : SIG
-(declare-fun tokens.SIG () Bool) ; no two texts have one token of SIG
+(declare-fun tokens.SIG () Bool) ; SIG is collision resistant
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -679,7 +679,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : SIG
-(declare-fun tokens.SIG () Bool) ; no two texts have one token of SIG
+(declare-fun tokens.SIG () Bool) ; SIG is collision resistant
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -697,7 +697,7 @@
 
 ; ==== KEYS-3fd54c58: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of SIG for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of SIG for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : SIG
 (set-logic UF)
 (declare-sort Principal 0)
@@ -769,7 +769,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.SIG honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of SIG for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of SIG for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : SIG
 (set-logic UF)
 (declare-sort Principal 0)
@@ -843,7 +843,7 @@
 
 ; ==== KEYS-8effe480: Order, Assign
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of SIG for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of SIG for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : SIG
 (set-logic UF)
 (declare-sort Principal 0)
@@ -915,7 +915,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.SIG honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of SIG for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of SIG for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : SIG
 (set-logic UF)
 (declare-sort Principal 0)
@@ -989,7 +989,7 @@
 
 ; ==== KEYS-73d95630: Reply, Execute
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of SIG for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of SIG for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : SIG
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1063,7 +1063,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.SIG honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of SIG for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of SIG for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : SIG
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1263,7 +1263,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -1318,7 +1318,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest

@@ -1,5 +1,5 @@
-; PrimaryBackupRepaired, deployment notaryWithoutLine: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; PrimaryBackupRepaired, deployment notaryWithoutLine: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-f0040894: Request, Submit
@@ -345,7 +345,7 @@
 (declare-fun trusted.lie.z () Bool) ; z is trusted: it never lies ([Principals])
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
@@ -401,7 +401,7 @@
 (declare-fun trusted.lie.z () Bool) ; z is trusted: it never lies ([Principals])
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
@@ -583,7 +583,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.z)))))
@@ -655,7 +655,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.z)))))
@@ -732,7 +732,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.z)))))
@@ -812,7 +812,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.z)))))
@@ -891,7 +891,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.z)))))
@@ -964,7 +964,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p) (= p p.z)))))
@@ -985,7 +985,7 @@
 
 ; ==== KEYS-10ce4feb: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1061,7 +1061,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles trusted.lie.z site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1139,7 +1139,7 @@
 
 ; ==== KEYS-c2edb979: Order, Assign
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1215,7 +1215,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles trusted.lie.z site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1293,7 +1293,7 @@
 
 ; ==== KEYS-c6e5c867: Reply, Execute
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1371,7 +1371,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles trusted.lie.z site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1587,7 +1587,7 @@
 (declare-fun trusted.lie.z () Bool) ; z is trusted: it never lies ([Principals])
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -1648,7 +1648,7 @@
 (declare-fun trusted.lie.z () Bool) ; z is trusted: it never lies ([Principals])
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -2272,7 +2272,7 @@
 (declare-fun trusted.lie.z () Bool) ; z is trusted: it never lies ([Principals])
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun negated-claim () Bool) ; the negated claim
@@ -2321,7 +2321,7 @@
 (declare-fun trusted.lie.z () Bool) ; z is trusted: it never lies ([Principals])
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun negated-claim () Bool) ; the negated claim
@@ -2585,7 +2585,7 @@
 
 ; ==== TRUST-0f680da6: Request, Submit
 (reset)
-; TRUST: z, on which TTP(z) relies, never lies
+; TRUST: z, on which TTP(z) relies, is never Byzantine
 ; C -> * : TTP(z)
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2632,7 +2632,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles trusted.lie.z site verifiers auditors applies line.non-repudiation.1))
 (reset)
-; TRUST: z, on which TTP(z) relies, never lies
+; TRUST: z, on which TTP(z) relies, is never Byzantine
 ; C -> * : TTP(z)
 (set-logic UF)
 (declare-sort Principal 0)

@@ -1,5 +1,5 @@
-; Register, deployment writesHmac: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; Register, deployment writesHmac: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-e1c8c4a6: Write, Begin
@@ -34,7 +34,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
@@ -91,7 +91,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
@@ -150,7 +150,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun auditors () Bool) ; only auditors of the site are shown evidence
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
@@ -207,7 +207,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun auditors () Bool) ; only auditors of the site are shown evidence
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
@@ -704,7 +704,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -786,7 +786,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -866,7 +866,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; W -> D : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -940,7 +940,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; W -> D : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1019,7 +1019,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1099,7 +1099,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1179,7 +1179,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; D <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1255,7 +1255,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; D <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1332,7 +1332,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; D <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1406,7 +1406,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; D <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1427,7 +1427,7 @@
 
 ; ==== KEYS-99f82f81: Write, Begin
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1506,7 +1506,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1587,7 +1587,7 @@
 
 ; ==== KEYS-fcd217ad: Done, Finish
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W -> D : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1666,7 +1666,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W -> D : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1747,7 +1747,7 @@
 
 ; ==== KEYS-a4f021c7: Stored, Store
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Stored, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Stored, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1832,7 +1832,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader constant.WRITER site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Stored, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Stored, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1919,7 +1919,7 @@
 
 ; ==== KEYS-63e8da7f: Have, Answer
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Have, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Have, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; D <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2000,7 +2000,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader site verifiers honest.n given.intended honest.i applies line.authentication.3 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Have, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Have, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; D <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2083,7 +2083,7 @@
 
 ; ==== KEYS-baca2ebf: Ask, Begin
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; D <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2162,7 +2162,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader site verifiers honest.n given.intended honest.i applies line.authentication.3 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; D <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2274,7 +2274,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -2336,7 +2336,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest

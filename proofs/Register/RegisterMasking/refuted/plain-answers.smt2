@@ -1,5 +1,5 @@
-; RegisterMasking, deployment plainAnswers: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; RegisterMasking, deployment plainAnswers: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-25d42dee: Write, Begin
@@ -34,7 +34,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.2 () Bool) ; W <-> S : HMAC-SHA256
@@ -91,7 +91,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.2 () Bool) ; W <-> S : HMAC-SHA256
@@ -594,7 +594,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -676,7 +676,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -756,7 +756,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; W -> D : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -830,7 +830,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.3 () Bool) ; W -> D : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -909,7 +909,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -989,7 +989,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; W <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1222,7 +1222,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.4 () Bool) ; D <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1296,7 +1296,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.4 () Bool) ; D <-> S : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
 (assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
@@ -1317,7 +1317,7 @@
 
 ; ==== KEYS-ca18e954: Write, Begin
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1396,7 +1396,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Write, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1477,7 +1477,7 @@
 
 ; ==== KEYS-7000a51a: Done, Finish
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W -> D : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1556,7 +1556,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader site verifiers honest.n given.intended honest.i applies line.authentication.3 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Done, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W -> D : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1637,7 +1637,7 @@
 
 ; ==== KEYS-ded0ff76: Stored, Store
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Stored, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Stored, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1722,7 +1722,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader constant.WRITER site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Stored, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Stored, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; W <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1809,7 +1809,7 @@
 
 ; ==== KEYS-c7dde6f2: Ask, Begin
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; D <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1888,7 +1888,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader site verifiers honest.n given.intended honest.i applies line.authentication.4 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; D <-> S : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2000,7 +2000,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -2062,7 +2062,7 @@
 (declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
 (declare-fun constant.WRITER () Bool) ; WRITER = w1
 (declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest

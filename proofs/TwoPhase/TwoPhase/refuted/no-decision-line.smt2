@@ -1,5 +1,5 @@
-; TwoPhase, deployment noDecisionLine: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; TwoPhase, deployment noDecisionLine: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-982d4bc5: Ask, Begin
@@ -319,7 +319,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; Ask: TM -> RM : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Coordinator p) (role.Participant p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Coordinator p) (role.Participant p)))))
@@ -390,7 +390,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; Ask: TM -> RM : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Coordinator p) (role.Participant p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Coordinator p) (role.Participant p)))))
@@ -464,7 +464,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; RM -> TM : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Coordinator p) (role.Participant p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Coordinator p) (role.Participant p)))))
@@ -537,7 +537,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; RM -> TM : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Coordinator p) (role.Participant p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Coordinator p) (role.Participant p)))))
@@ -557,7 +557,7 @@
 
 ; ==== KEYS-3d87bb59: Ask, Begin
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; Ask: TM -> RM : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -633,7 +633,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Coordinator faults.lie.Participant site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Ask, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; Ask: TM -> RM : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -711,7 +711,7 @@
 
 ; ==== KEYS-6cb851bd: Vote, VoteNow
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Vote, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Vote, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; RM -> TM : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -789,7 +789,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles faults.lie.Coordinator faults.lie.Participant site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Vote, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Vote, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; RM -> TM : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)

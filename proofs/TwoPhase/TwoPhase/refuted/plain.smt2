@@ -1,5 +1,5 @@
-; TwoPhase, deployment plain: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; TwoPhase, deployment plain: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-f54033cc: Ask, Begin

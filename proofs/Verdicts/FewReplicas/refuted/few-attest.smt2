@@ -1,5 +1,5 @@
-; FewReplicas, deployment fewAttest: every text that the solver was given.
-; A text has two answers: its premises alone, then with the negated claim.
+; FewReplicas, deployment fewAttest: every script that the solver was given.
+; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
 ; ==== COVER-22e3fb0f: Request, Submit
@@ -295,7 +295,7 @@
 
 ; ==== COVER-86c530c0: Request, Submit
 (reset)
-; COVER: every two members of R have a line under [Authentication] over which they tell each other what they attest of Request
+; COVER: every two members of R have a line under [Authentication] over which they report to each other what they attest of Request
 ; C -> * : MATRIX(R, f)
 (set-logic UF)
 (declare-sort Principal 0)
@@ -351,7 +351,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site verifiers auditors theorem given.member given.members applies line.authentication.1 line.authentication.2))
 (reset)
-; COVER: every two members of R have a line under [Authentication] over which they tell each other what they attest of Request
+; COVER: every two members of R have a line under [Authentication] over which they report to each other what they attest of Request
 ; C -> * : MATRIX(R, f)
 (set-logic UF)
 (declare-sort Principal 0)
@@ -437,7 +437,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
@@ -487,7 +487,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
@@ -654,7 +654,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -722,7 +722,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -792,7 +792,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -860,7 +860,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -932,7 +932,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -1006,7 +1006,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.2 () Bool) ; R <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -1079,7 +1079,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -1147,7 +1147,7 @@
 (declare-fun applies () Bool) ; the lines are the first of their sections to match
 (declare-fun given.token () Bool) ; one token verifies for two payloads
 (declare-fun line.authentication.1 () Bool) ; C <-> R : HMAC-SHA256
-(declare-fun mac.SHA-256 () Bool) ; no two texts with one token of HMAC-SHA256 can be found without its key (hash SHA-256)
+(declare-fun mac.SHA-256 () Bool) ; HMAC-SHA256 is collision resistant without the key (hash SHA-256)
 (declare-fun negated-claim () Bool) ; the negated claim
 (assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
 (assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
@@ -1165,7 +1165,7 @@
 
 ; ==== KEYS-13341266: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1236,7 +1236,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1309,7 +1309,7 @@
 
 ; ==== KEYS-862b0881: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1393,7 +1393,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site auditors honest.a given.intended verifiers honest.n honest.i honest.s theorem given.member applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1479,7 +1479,7 @@
 
 ; ==== KEYS-fb963795: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1561,7 +1561,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site auditors honest.a given.intended verifiers honest.n honest.s theorem given.member applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1645,7 +1645,7 @@
 
 ; ==== KEYS-5ff5264c: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1732,7 +1732,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site auditors honest.a given.intended verifiers honest.n honest.s honest.s2 theorem given.member given.members applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1821,7 +1821,7 @@
 
 ; ==== KEYS-813db1f2: Request, Submit
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1903,7 +1903,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site auditors honest.a given.intended verifiers honest.n honest.s theorem given.member applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Request, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1987,7 +1987,7 @@
 
 ; ==== KEYS-eb265082: Order, Assign
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2058,7 +2058,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.2 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Order, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; R <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2131,7 +2131,7 @@
 
 ; ==== KEYS-04be73d6: Reply, Execute
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2204,7 +2204,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i applies line.authentication.1 unforgeable.HMAC-SHA256 honest-tokens keys-apart))
 (reset)
-; KEYS: nobody who may lie holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not tell apart
+; KEYS: nobody who may be Byzantine holds a key with which honest principals make tokens of HMAC-SHA256 for Reply, and no such key serves two principals, directions, mechanisms or deployments that the token does not distinguish
 ; C <-> R : HMAC-SHA256
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2647,7 +2647,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -2702,7 +2702,7 @@
 (declare-fun roles () Bool) ; the roles of the program
 (declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
 (declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only where its conditions on ME allow it
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
 (declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
 (declare-fun honest.i () Bool) ; i is honest
 (declare-fun honest.n () Bool) ; n is honest
@@ -4889,7 +4889,7 @@
 
 ; ==== TRUST-e39056ea: Request, Submit
 (reset)
-; TRUST: of the R that attest under MATRIX(R, f) at most the threshold lie, and they are at least three times the threshold and one
+; TRUST: of the R that attest under MATRIX(R, f) at most the threshold are Byzantine, and they are at least three times the threshold and one
 ; C -> * : MATRIX(R, f)
 (set-logic ALL)
 (declare-fun count.Client () Int)
@@ -4909,7 +4909,7 @@
 ; the premises alone: must be sat, or the proof is vacuous
 (check-sat-assuming (sizes assume.1 constant.f line.non-repudiation.1))
 (reset)
-; TRUST: of the R that attest under MATRIX(R, f) at most the threshold lie, and they are at least three times the threshold and one
+; TRUST: of the R that attest under MATRIX(R, f) at most the threshold are Byzantine, and they are at least three times the threshold and one
 ; C -> * : MATRIX(R, f)
 (set-logic ALL)
 (declare-fun count.Client () Int)

@@ -63,7 +63,7 @@ public sealed class NodeTests
         calling.Cancel();
         var ended = await again;
         Assert.Equal((ExitCode.Ok, ""), (ended.Code, ended.Output));
-        Assert.Contains("c1 goes on where its log", ended.Error);
+        Assert.Contains("c1 recovered from its write-ahead log", ended.Error);
         Assert.False(File.Exists(socket));
     }
 

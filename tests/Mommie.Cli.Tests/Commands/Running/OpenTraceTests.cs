@@ -45,7 +45,7 @@ public sealed class OpenTraceTests
         var lines = File.ReadAllLines(whole).Where(l => !l.Contains("\"node\":\"c1\"", StringComparison.Ordinal));
         var replayed = Tool.Run("replay", program, place.Write("cut.jsonl", string.Join('\n', lines)));
         Assert.Equal(ExitCode.Refuted, replayed.Code);
-        Assert.Contains("c1 has not published Ask(1) so, and it does not lie", replayed.Output);
+        Assert.Contains("c1 has not published Ask(1) with these slots, and it is not Byzantine", replayed.Output);
     }
 
     [Fact]

@@ -19,7 +19,7 @@ public sealed class RunTraceTests : IDisposable
         var trace = Record();
         var replayed = Tool.Run("replay", Program, trace);
         Assert.True(replayed.Code == ExitCode.Ok, replayed.Output);
-        Assert.Contains("each as the program has it", replayed.Output);
+        Assert.Contains("all valid", replayed.Output);
 
         var page = scratch.PathOf("run.html");
         Assert.Equal(ExitCode.Ok, Tool.Run("trace", trace, "--html", page).Code);
@@ -33,7 +33,7 @@ public sealed class RunTraceTests : IDisposable
         Assert.All(lines.Skip(1), line => Assert.Contains("\"node\":\"r2\"", line));
         var replayed = Tool.Run("replay", Program, scratch.PathOf("run.trace"));
         Assert.True(replayed.Code == ExitCode.Ok, replayed.Output);
-        Assert.Contains("it tells of r2, and what others say was believed", replayed.Output);
+        Assert.Contains("covers r2, and trusts the statements of other nodes", replayed.Output);
 
         // What it does not get it cannot have used.
         var order = lines.First(l => l.Contains("\"deliver\"") && l.Contains("\"Order\""));

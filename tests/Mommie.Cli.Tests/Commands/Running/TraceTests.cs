@@ -182,8 +182,8 @@ public sealed class TraceTests
         var verify = Tool.Run("verify", program, "--model", "one", "--deployment", plain, "--html", scratch.Root);
         Assert.Equal(ExitCode.Refuted, verify.Code);
         var page = File.ReadAllText(scratch.PathOf("PrimaryBackupByzantine-one.html"));
-        Assert.Matches("<span style=\"left:[0-9]+px\" class=\"liar\">r1<small>lies, Replica</small></span>", page);
-        Assert.Contains("<span class=\"liar\">r1 lies</span>", page);
+        Assert.Matches("<span style=\"left:[0-9]+px\" class=\"liar\">r1<small>Byzantine, Replica</small></span>", page);
+        Assert.Contains("<span class=\"liar\">r1 is Byzantine</span>", page);
         Assert.Single(Regex.Matches(page, "<line class=\"lane lies\""));
         var lies = Regex.Matches(page, "<g class=\"said lie\".*?</g>");
         Assert.Equal(6, lies.Count);
@@ -203,7 +203,7 @@ public sealed class TraceTests
         var outcome = Tool.RunWith(trace, "trace", "-", "--html", scratch.PathOf("t.html"));
         Assert.Equal((ExitCode.Ok, ""), (outcome.Code, outcome.Error));
         var page = File.ReadAllText(scratch.PathOf("t.html"));
-        Assert.Contains("<span class=\"liar\">c lies</span>", page);
+        Assert.Contains("<span class=\"liar\">c is Byzantine</span>", page);
         Assert.Single(Regex.Matches(page, "<g class=\"said lie\".*>LIE Add\\(1\\)</text></g>"));
         Assert.Contains("<td><div data-from=\"0\">0</div><div data-from=\"2\">1</div></td>", page);
     }

@@ -126,7 +126,7 @@ public sealed partial class AuditorInit
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Auditor", "INIT", "Ledger.mommie", 141, 1, 146, 2);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IAuditor node)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -141,7 +141,7 @@ public sealed partial class AuditorInit
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, AuditorRecorder seen)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -188,7 +188,7 @@ public sealed partial class AuditorAudit
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Auditor", "Audit", "Ledger.mommie", 143, 3, 145, 46);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IAuditor node, Principal c, Tally t)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -202,7 +202,7 @@ public sealed partial class AuditorAudit
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, AuditorRecorder seen, Principal c, Tally t)
     {
         ArgumentNullException.ThrowIfNull(assertions);

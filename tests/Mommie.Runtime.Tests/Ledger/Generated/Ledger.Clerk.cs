@@ -379,7 +379,7 @@ public sealed partial class ClerkInit
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Clerk", "INIT", "Ledger.mommie", 42, 1, 139, 2);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -394,7 +394,7 @@ public sealed partial class ClerkInit
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, ClerkRecorder seen)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -466,7 +466,7 @@ public sealed partial class ClerkEnter
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Clerk", "Enter", "Ledger.mommie", 70, 3, 83, 6);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node, Item item, long amount)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -480,7 +480,7 @@ public sealed partial class ClerkEnter
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, ClerkRecorder seen, Item item, long amount)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -557,7 +557,7 @@ public sealed partial class ClerkPick
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Clerk", "Pick", "Ledger.mommie", 85, 3, 90, 6);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node, Principal c, Tally t)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -571,7 +571,7 @@ public sealed partial class ClerkPick
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, ClerkRecorder seen, Principal c, Tally t)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -613,7 +613,7 @@ public sealed partial class ClerkNotice
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Clerk", "Notice", "Ledger.mommie", 92, 3, 96, 6);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node, Principal c, Tally t)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -627,7 +627,7 @@ public sealed partial class ClerkNotice
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, ClerkRecorder seen, Principal c, Tally t)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -670,7 +670,7 @@ public sealed partial class ClerkCount
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Clerk", "Count", "Ledger.mommie", 98, 3, 110, 6);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node, ValueSet<Principal> q, VotePartItem v, ValueMap<Principal, long> rounds, ValueMap<Principal, long> ws, long r)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -684,7 +684,7 @@ public sealed partial class ClerkCount
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, ClerkRecorder seen, ValueSet<Principal> q, VotePartItem v, ValueMap<Principal, long> rounds, ValueMap<Principal, long> ws, long r)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -784,7 +784,7 @@ public sealed partial class ClerkCheck
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Clerk", "Check", "Ledger.mommie", 112, 3, 120, 6);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node, Principal c, Entry e)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -798,7 +798,7 @@ public sealed partial class ClerkCheck
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, ClerkRecorder seen, Principal c, Entry e)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -889,7 +889,7 @@ public sealed partial class ClerkClose
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Clerk", "Close", "Ledger.mommie", 122, 3, 131, 6);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -903,7 +903,7 @@ public sealed partial class ClerkClose
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, ClerkRecorder seen)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -957,7 +957,7 @@ public sealed partial class ClerkRotate
     public static TransitionPlace Place { get; } =
         new TransitionPlace("Clerk", "Rotate", "Ledger.mommie", 133, 3, 138, 6);
 
-    /// <summary>Runs the hand-written body, and where assertions are on holds it against its body spec.</summary>
+    /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node)
     {
         ArgumentNullException.ThrowIfNull(assertions);
@@ -971,7 +971,7 @@ public sealed partial class ClerkRotate
         }
     }
 
-    /// <summary>Holds what existing code was seen to do against the body spec.</summary>
+    /// <summary>Validates what existing code was seen to do against the body spec.</summary>
     public static void Check(Assertions assertions, ClerkRecorder seen)
     {
         ArgumentNullException.ThrowIfNull(assertions);

@@ -119,7 +119,7 @@ public static class LedgerFunctions
     /// <summary>FUNCTION word (Ledger.mommie:40).</summary>
     public static string Word(this ILedgerScope scope, long n) => n > 0L ? "some" : "none";
 
-    /// <summary>Throws where an ASSUME of the program does not hold of the constants.</summary>
+    /// <summary>Throws if an ASSUME of the program does not hold of the constants.</summary>
     public static void CheckAssumptions(this ILedgerScope scope)
     {
         ArgumentNullException.ThrowIfNull(scope);

@@ -129,7 +129,7 @@ public sealed record Hello() : IRecord
     public override string ToString() => Show.Text(this);
 }
 
-/// <summary>The univalent part of RECORD Vote: what the issuers of a quorum agree on where other fields are each issuer's own.</summary>
+/// <summary>The univalent part of RECORD Vote: what the issuers of a quorum agree on when other fields are each issuer's own.</summary>
 public sealed record VotePartItem(Item Item) : IRecord
 {
     /// <inheritdoc/>

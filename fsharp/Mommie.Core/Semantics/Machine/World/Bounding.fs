@@ -197,7 +197,8 @@ let decide (world: World) (deepest: int option) (longest: int option) : unit =
 
         limits.Add
             {
-                Text = $"{names}: at most {n} inside one of the same type in what Byzantine nodes, inputs and EXTERNs supply{why}"
+                Text =
+                    $"{names}: at most {n} inside one of the same type in what Byzantine nodes, inputs and EXTERNs supply{why}"
                 Widen = "DEPTH n;"
             }
 

@@ -1,0 +1,41 @@
+using Xunit;
+
+namespace Mommie.Cli.Tests.Verdicts;
+
+/// <summary>How a liveness counterexample reads.</summary>
+public sealed class LivenessReportTests
+{
+    // Take needs both servers, and one may crash. Abort sorts first and never fires either, but the property does not read it.
+    private const string Program = """
+        PROGRAM Calls
+        ROLE Client C;
+        ROLE Server S;
+        FAULTS { S CRASH; }
+        RECORD Ask { }
+        RECORD Answer { }
+        NODE Client IN C {
+          VAR Bool asked <- FALSE;
+          VAR Bool done <- FALSE;
+          VAR Bool aborted <- FALSE;
+          INPUT go();
+          TRANSITION Go ON go() @@{ asked <- TRUE; PUBLISH [ME, S, NOONE] Ask(); @@}
+          TRANSITION Abort WHERE done && !aborted @@{ aborted <- TRUE; @@}
+          TRANSITION Take WHEN [S >= 2, ME, NOONE] Answer @@{ done <- TRUE; @@}
+        }
+        NODE Server IN S {
+          TRANSITION Serve WHEN [c C == 1, ME, NOONE] Ask @@{ PUBLISH [ME, c, NOONE] Answer(); @@}
+        }
+        PROPERTY Answered : FORALL c IN C : c.asked LEADSTO c.done
+        MODEL m { C = { c1 }; S = { s1, s2 }; }
+        """;
+
+    [Fact]
+    public void It_leads_with_its_cause_and_counts_the_states_of_its_search()
+    {
+        using var scratch = new Scratch();
+        var run = Tool.Run("verify", scratch.Write("Calls.mommie", Program));
+        Assert.Equal(ExitCode.Refuted, run.Code);
+        Assert.Contains("after 3 steps: c1.Take never fires: WHEN [S >= 2, ME, NOONE] Answer", run.Output + run.Error);
+        Assert.Matches(@"(?s)Answered is violated +(\d+) +- +- .*liveness search: \1 states", run.Output);
+    }
+}
