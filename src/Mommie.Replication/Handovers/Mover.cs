@@ -16,6 +16,7 @@ internal sealed class Mover : IDisposable
     private static readonly TimeSpan BusyPeriod = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan IdlePeriod = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan RepeatPause = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan SlowFreeze = TimeSpan.FromMilliseconds(200);
 
     // A host waits this long for each host before it that makes no headway.
     private const long FrozenTakeOverMilliseconds = 600;
@@ -156,6 +157,10 @@ internal sealed class Mover : IDisposable
                 replica,
                 Find(successor, f => Is(FactKind.Loaded, f)) ?? Find(record.Own, f => Is(FactKind.Stalled, f))
             );
+            if (record.Phase == Phase.Frozen && replica.View.StepAge > SlowFreeze)
+            {
+                Probe(replica);
+            }
         }
     }
 
@@ -165,24 +170,33 @@ internal sealed class Mover : IDisposable
         {
             Present(replica, host.Chain.Links[own.Number - 1].Sealed);
         }
-        else if (arrival is { Target: null, IsLoaded: false })
-        {
-            Once((own.Id, CallKind.Tick), () => replica.OrderAsync(Call.Of(CallKind.Tick, ServiceClock.Local), stop));
-        }
         else if (
-            Find(
+            arrival is not { Target: null, IsLoaded: false }
+            && Find(
                 arrival.Predecessor,
                 f =>
                     f.Kind is FactKind.Pinned or FactKind.Frozen
                     && f.Successor == own.Id
                     && f.Step >= arrival.Step + (arrival.IsLoaded ? 1 : 0)
-            ) is
-            { } offer
+            )
+                is { } offer
         )
         {
             Import(replica, own, arrival, offer);
         }
+        else
+        {
+            Probe(replica);
+        }
     }
+
+    // Shows that an epoch orders commands. PBFT suspects a primary only while a request waits, and the two epochs take turns:
+    // without probes, the loss of a host that leads both would cost two view changes in series.
+    private void Probe(EpochReplica replica) =>
+        Once(
+            (replica.Epoch!.Id, CallKind.Tick),
+            () => replica.OrderAsync(Call.Of(CallKind.Tick, ServiceClock.Local), stop)
+        );
 
     private void Import(EpochReplica replica, Epoch own, Arrival arrival, Certificate offer)
     {
