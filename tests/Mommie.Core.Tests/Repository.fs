@@ -7,6 +7,7 @@ open System.IO
 open System.Text.RegularExpressions
 open System.Xml.Linq
 open Expecto
+open Mommie.Core.Syntax
 
 let private root =
     let rec up (folder: DirectoryInfo | null) =
@@ -103,6 +104,28 @@ let private texts =
                 linesThat path |> none "absolute paths"
             }
 
+            test "use the field's terms in messages" {
+                let avoided =
+                    @"liars?|plays its log|sent again|has no value|no room|mend|remedy|tree of hashes|made-up|made short|verbs?"
+
+                // The words of string literals with a space, without their interpolations and markup.
+                let literal = Regex "\"(?:[^\"\\\\]|\\\\.)*\""
+                let word = Regex($@"(?<=[ ""])({avoided})(?=[ .,:;""])", RegexOptions.IgnoreCase)
+
+                [
+                    for path in withExtension [ ".fs"; ".cs" ] do
+                        if Regex.IsMatch(path, "^(src|fsharp)/") then
+                            for found in literal.Matches(Regex.Replace(read path, @"//.*|\{[^{}\n]*\}", "")) do
+                                if
+                                    found.Value.Contains ' '
+                                    && not (found.Value.Contains '\n')
+                                    && word.IsMatch found.Value
+                                then
+                                    $"{path}: {found.Value}"
+                ]
+                |> none "paraphrases; docs/glossary.md has the terms"
+            }
+
             test "end their lines with a line feed only" { linesThat (Regex "\r$") |> none "carriage returns" }
         ]
 
@@ -186,5 +209,22 @@ let private solution =
             }
         ]
 
+/// The places that a new built-in function needs, and that the compiler does not ask for.
+let private builtins: Test =
+    testList
+        "built-in functions"
+        [
+            for builtin in Mommie.Testing.Random.Constructs.every<Tree.Builtin>() do
+                let name = Spelling.builtinName builtin
+
+                test $"{name} is parsed, documented and highlighted" {
+                    let language = read "docs/language.md"
+                    let grammar = read "editors/vscode/syntaxes/mommie.tmLanguage.json"
+                    Expect.contains Mommie.Core.Model.BuiltinTable.names name "a list in Syntax/Spelling.fs"
+                    Expect.isTrue (language.Contains $"`{name}(") "docs/language.md"
+                    Expect.isTrue (Regex.IsMatch(grammar, $"[:|]{name}[|)]")) "the grammar of the VS Code extension"
+                }
+        ]
+
 [<Tests>]
-let tests = testList "repository" [ texts; packages; solution ]
+let tests = testList "repository" [ texts; packages; solution; builtins ]

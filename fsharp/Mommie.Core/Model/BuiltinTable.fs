@@ -59,6 +59,10 @@ let row (builtin: Builtin) : Row =
         Cost = cost
     }
 
+/// Whether the result of a call can exceed 64 bits.
+let canOverflow (builtin: Builtin) : bool =
+    List.contains ErrorKind.Overflow (row builtin).Failures
+
 /// The names of all built-in functions.
 let names: string list =
     List.map Spelling.builtinName Spelling.reservedBuiltins

@@ -47,7 +47,7 @@ let private limitOf (e: Expr) : Limit option =
     | Binary(_, a, b) when isSmall a && isSmall b -> None
     | Binary((BinaryOp.Add | BinaryOp.Subtract | BinaryOp.Multiply), _, _) -> Some Limit.Overflow
     | Binary(BinaryOp.Divide, _, divisor) when literal divisor |> Option.forall ((=) -1L) -> Some Limit.Overflow
-    | BuiltinCall(Builtin.Sum, _) -> Some Limit.Overflow
+    | BuiltinCall(builtin, _) when BuiltinTable.canOverflow builtin -> Some Limit.Overflow
     | Binary(BinaryOp.Range, _, _) -> Some Limit.RangeSize
     | Unary(UnaryOp.Negate, _) when (literal e).IsNone -> Some Limit.Overflow
     | _ -> None

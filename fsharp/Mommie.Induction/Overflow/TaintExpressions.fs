@@ -86,7 +86,13 @@ and private evalNode (scope: Scope) (e: Expr) : Taint =
         report scope (List.tryPick (hazardOf e Limit.Overflow terms) [ Mark.High; Mark.Low ])
         builtin Builtin.Sum [ whole ] []
     | BuiltinCall(name, arguments) ->
-        builtin name (List.map (operand scope) arguments) (certainMembers (silent scope) arguments.Head)
+        let operands = List.map (operand scope) arguments
+
+        if BuiltinTable.canOverflow name then
+            for argument in operands do
+                report scope (List.tryPick (hazardOf e Limit.Overflow argument) [ Mark.High; Mark.Low ])
+
+        builtin name operands (certainMembers (silent scope) arguments.Head)
     | Unary(UnaryOp.Negate, inner) ->
         let negated = operand scope inner
         report scope (hazardOf e Limit.Overflow negated Mark.Smallest)

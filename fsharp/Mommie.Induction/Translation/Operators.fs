@@ -266,4 +266,7 @@ let builtin (env: Env) (call: Expr) (name: Builtin) (first: Expr) (operands: Val
     | Builtin.Order, _, RoleSet role -> Elements(roleSize role, lambda "k" Sort.Int (roleAt role))
     | Builtin.Honest, [ value ], _ -> withoutFaults env false first value
     | Builtin.Correct, [ value ], _ -> withoutFaults env true first value
-    | _ -> Scalar(approximate env call.Span "this built-in function" (sortOf env.Program call.Type))
+    // No wildcard, so that the compiler asks for the translation of a new built-in function.
+    | (Builtin.Count | Builtin.Min | Builtin.Max | Builtin.Len | Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Get | Builtin.Domain | Builtin.Some | Builtin.Value | Builtin.Order | Builtin.Honest | Builtin.Correct),
+      _,
+      _ -> Scalar(approximate env call.Span "this built-in function" (sortOf env.Program call.Type))

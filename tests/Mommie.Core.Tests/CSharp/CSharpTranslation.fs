@@ -163,8 +163,12 @@ let private csharp =
                         let! op =
                             Gen.elements [ "||"; "&&"; "=="; "!="; "<"; "<="; ">"; ">="; "+"; "-"; "*" ]
 
-                        let! a = sub
-                        let! b = sub
+                        // Only equality applies to tuples, and C# reads `a < (b, a) * x` as a generic type.
+                        let operand =
+                            sub |> Gen.filter (fun e -> op = "==" || op = "!=" || not e.IsTupleValue)
+
+                        let! a = operand
+                        let! b = operand
                         return Infix(op, a, b)
                     }
                     gen {

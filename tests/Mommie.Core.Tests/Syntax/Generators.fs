@@ -96,20 +96,7 @@ let private binaryOps =
         BinaryOp.Modulo
     ]
 
-let private builtins =
-    [
-        Builtin.Count
-        Builtin.Min
-        Builtin.Max
-        Builtin.Len
-        Builtin.Append
-        Builtin.Domain
-        Builtin.Some
-        Builtin.Value
-        Builtin.Order
-        Builtin.Honest
-        Builtin.Correct
-    ]
+let private builtins = Mommie.Core.Syntax.Spelling.reservedBuiltins
 
 let private node n : Expr = { Node = n; Span = at }
 

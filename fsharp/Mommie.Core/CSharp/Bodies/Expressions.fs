@@ -385,7 +385,9 @@ and private builtin env own (e: Expr) b (args: Expr list) =
         call env.Judge.Value name [ sub a ]
     | Builtin.Honest, _ -> cx.Unsupported(e.Span, "HONEST")
     | Builtin.Correct, _ -> cx.Unsupported(e.Span, "CORRECT")
-    | _ -> cx.Unsupported(e.Span, "a built-in function with " + string args.Length + " arguments")
+    // No wildcard, so that the compiler asks for the translation of a new built-in function.
+    | (Builtin.Count | Builtin.Min | Builtin.Max | Builtin.Sum | Builtin.Len | Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Get | Builtin.Domain | Builtin.Some | Builtin.Value | Builtin.Order),
+      _ -> cx.Unsupported(e.Span, "a built-in function with " + string args.Length + " arguments")
 
 and private binary env own op (a: Expr) (b: Expr) =
     let cx = env.Context

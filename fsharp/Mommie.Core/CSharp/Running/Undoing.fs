@@ -260,6 +260,10 @@ type private Finder(program: Program, node: Node) =
             |> Option.map (fun x -> $"{text x} may be any number that has 64 bits, and the result one that has more")
         | BuiltinCall(Builtin.Sum, [ terms ]) when isOffered known terms ->
             Some $"{text terms} may hold any numbers that have 64 bits, and their sum may have more"
+        | BuiltinCall(_, arguments) ->
+            arguments
+            |> List.tryFind (isOffered known)
+            |> Option.map (fun x -> $"{text x} may be any number that has 64 bits, and the result one that has more")
         | _ -> None
 
     /// Why the node may fail in this way, unless what is known rules it out.

@@ -102,4 +102,7 @@ let builtinCall (em: Emission) builtin (args: MExpr list) (translated: Expr list
             match may with
             | Some crash -> conj [ honestOne em p; Infix("\\notin", p, crash) ]
             | None -> honestOne em p
-    | other, _, _ -> invalidArg (nameof builtin) $"{other} with {args.Length} arguments"
+    // No wildcard, so that the compiler asks for the translation of a new built-in function.
+    | (Builtin.Count | Builtin.Min | Builtin.Max | Builtin.Sum | Builtin.Len | Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Get | Builtin.Domain | Builtin.Some | Builtin.Value | Builtin.Order | Builtin.Honest | Builtin.Correct as other),
+      _,
+      _ -> invalidArg (nameof builtin) $"{other} with {args.Length} arguments"

@@ -349,7 +349,7 @@ let timeouts
     waiting
     |> List.filter (fun (d, _) -> (value d).IsNone)
     |> List.map (fun (d, t) ->
-        Diagnostic.error "MOM6004" t.Span ("`" + t.Name + "` waits for `" + d + "`, which has no value")
+        Diagnostic.error "MOM6004" t.Span ("`" + t.Name + "` waits for `" + d + "`, which is not set")
         |> Diagnostic.withMend ("Write `" + d + " = 250ms;` under [Timeouts], or say --timeout " + d + "=250ms."))
 
 /// The role whose NODE a member of a role runs, or the role itself where it runs none.
