@@ -3,29 +3,45 @@ set -uo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")" || exit 70
 . scripts/environment.sh
 . scripts/native.sh
+. scripts/shards.sh
 
 find_projects() { find tests -maxdepth 2 -name '*.Tests.?sproj' -path "*$1*" | LC_ALL=C sort; }
 
 usage() {
     cat <<EOF
 Usage: ./test.sh [--long] [--update] [NAME [RUNNER_OPTION...]]
+       ./test.sh --shard SHARD [RUNNER_OPTION...]
 
 Builds, checks formatting, lints and runs the quick tier of every test project.
 
   NAME           Only build and run the test projects whose names contain NAME
   RUNNER_OPTION  For example --filter-method '*quorum*', --output detailed or --list-tests
   --long         Run the long tier: every corpus and soak test at full size (hours)
+  --shard SHARD  Run one part of the long tier; it fails after 25 minutes
   --update       Rewrite expected files instead of comparing with them
   -h, --help     Show this help
 
 Test projects:
 $(find_projects '' | cut -d / -f 2 | sed 's/^/  /')
 
+Shards:
+$(shard_names | xargs | fold -s -w 100 | sed 's/^/  /; s/ $//')
+
 The last line is 'N passed, N failed', plus ', N skipped' if any were. See docs/testing.md.
 EOF
 }
 
 only='' runner_options=()
+if [ "${1:-}" = --shard ]; then
+    only=$(shard_project "${2:-}")
+    [ -n "$only" ] || { echo "test.sh: no shard is named '${2:-}'; ./test.sh --help lists them" >&2; exit 2; }
+    mapfile -t runner_options < <(shard_filter "$2")
+    runner_options+=(--timeout 25m)
+    # Tests that run clusters of processes disturb each other.
+    [ "$only" != KeyValueStore.Tests ] || runner_options+=(--max-threads 1)
+    export MOMMIE_LONG=1
+    shift 2
+fi
 for argument in "$@"; do
     case $argument in
     --long) export MOMMIE_LONG=1 ;;
@@ -180,7 +196,7 @@ start_companion() {
 }
 
 run_tests() {
-    local name=$1 runner status ran discovered
+    local name=$1 runner status ran discovered fault
     runner=$(runner_of "$name")
     if [ -n "${background[$name]:-}" ]; then
         collect "$name"
@@ -201,10 +217,13 @@ run_tests() {
     # A test that silently does not run is worse than one that fails.
     [ ${#runner_options[@]} = 0 ] || return 0
     ran=$(count total)
-    discovered=$("$runner" --list-tests --progress off --no-ansi </dev/null | sed -n 's/.* found \([0-9]*\) test.*/\1/p')
+    "$runner" --list-tests --progress off --no-ansi </dev/null >"$log"
+    discovered=$(sed -n 's/.* found \([0-9]*\) test.*/\1/p' "$log")
     if [ "$ran" = 0 ] || [ "$ran" != "$discovered" ]; then
         fail "$name ran $ran of its ${discovered:-0} tests"
     fi
+
+    while read -r fault; do fail "tests/shards.txt: $fault"; done < <(shard_faults "$name" "$log")
 }
 
 main() {

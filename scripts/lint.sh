@@ -76,7 +76,7 @@ lint_python() {
 # TRIGGER is the path that the tests compile into their fault-injection shim.
 lint_c() {
     require gcc gcc || return 0
-    gcc -fsyntax-only -Wall -Wextra -Werror -DTRIGGER='""' "$@"
+    gcc -fsyntax-only -Wall -Wextra -Werror -DTRIGGER='""' -DCOUNTER='""' "$@"
 }
 
 if ! git -c core.quotePath=false ls-files --cached --others --exclude-standard >"$scratch/files"; then

@@ -16,9 +16,10 @@ open Microsoft.Testing.Platform.Extensions.TestFramework
 open Microsoft.Testing.Platform.Requests
 open Microsoft.Testing.Platform.Services
 
-/// `--filter-method PATTERN...`: the same words select tests of Expecto as of xunit; `*` stands for anything.
-type private FilterOption() =
-    static member Name = "filter-method"
+/// The options that select tests, as xunit names them. An Expecto test has only its dotted name; `*` matches anything.
+type private FilterOptions() =
+    static member Including: string list = [ "filter-method"; "filter-display-name" ]
+    static member Excluding: string = "filter-not-display-name"
 
     interface IExtension with
         member _.Uid = "Mommie.Expecto.Filter"
@@ -29,13 +30,16 @@ type private FilterOption() =
 
     interface ICommandLineOptionsProvider with
         member _.GetCommandLineOptions() =
+            let option (name: string) (effect: string) : CommandLineOption =
+                let description =
+                    $"{effect} the tests whose dotted names match one of the patterns."
+
+                CommandLineOption(name, description, ArgumentArity.OneOrMore, false)
+
             [|
-                CommandLineOption(
-                    FilterOption.Name,
-                    "Runs the tests whose dotted names match one of the patterns; * stands for anything.",
-                    ArgumentArity.OneOrMore,
-                    false
-                )
+                for name in FilterOptions.Including do
+                    option name "Runs"
+                option FilterOptions.Excluding "Omits"
             |]
 
         member _.ValidateOptionArgumentsAsync(_, _) = ValidationResult.ValidTask
@@ -48,10 +52,20 @@ type private ExpectoFramework(tests: FlatTest list, options: ICommandLineOptions
     let nameOf (flat: FlatTest) =
         ExpectoConfig.defaultConfig.joinWith.format flat.name
 
-    let patterns =
-        match options.TryGetOptionArgumentList FilterOption.Name with
-        | true, NonNull patterns -> patterns
-        | _ -> [| "*" |]
+    /// None if the option is absent.
+    let matches (name: string) (option: string) : bool option =
+        match options.TryGetOptionArgumentList option with
+        | true, NonNull patterns ->
+            Some(
+                patterns
+                |> Array.exists (fun pattern -> FileSystemName.MatchesSimpleExpression(pattern, name))
+            )
+        | _ -> None
+
+    let isSelected (name: string) : bool =
+        matches name FilterOptions.Excluding <> Some true
+        && FilterOptions.Including
+           |> List.forall (fun option -> matches name option <> Some false)
 
     let wanted (filter: ITestExecutionFilter) =
         let chosen =
@@ -61,11 +75,8 @@ type private ExpectoFramework(tests: FlatTest list, options: ICommandLineOptions
                 uids.Contains
             | _ -> fun _ -> true
 
-        let matches (name: string) =
-            patterns
-            |> Array.exists (fun pattern -> FileSystemName.MatchesSimpleExpression(pattern, name))
-
-        tests |> List.filter (fun flat -> chosen (nameOf flat) && matches (nameOf flat))
+        tests
+        |> List.filter (fun flat -> chosen (nameOf flat) && isSelected (nameOf flat))
 
     let node (name: string) (properties: IProperty list) =
         TestNode(Uid = TestNodeUid name, DisplayName = name, Properties = PropertyBag(List.toArray properties))
@@ -154,7 +165,7 @@ module Expecto =
         let start tests =
             task {
                 let! builder = TestApplication.CreateBuilderAsync args
-                builder.CommandLine.AddProvider(Func<ICommandLineOptionsProvider>(fun () -> FilterOption()))
+                builder.CommandLine.AddProvider(Func<ICommandLineOptionsProvider>(fun () -> FilterOptions()))
 
                 builder.RegisterTestFramework(
                     (fun _ -> TestFrameworkCapabilities()),

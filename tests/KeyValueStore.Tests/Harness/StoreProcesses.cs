@@ -22,11 +22,19 @@ internal sealed class StoreProcesses : IDisposable
     private readonly Dictionary<string, int> ports = [];
     private readonly List<FaultyProxy> proxies = [];
     private readonly List<string> log = [];
+    private readonly string? preload;
     private volatile Func<string, string, bool> isCut = (_, _) => false;
 
     /// <summary>Makes keys and starts all processes. If it can be partitioned, each link passes through its own proxy.</summary>
-    public StoreProcesses(string protocol, bool canPartition, string? replicaAssembly = null, string? backup = null)
+    public StoreProcesses(
+        string protocol,
+        bool canPartition,
+        string? replicaAssembly = null,
+        string? backup = null,
+        string? preload = null
+    )
     {
+        this.preload = preload;
         ReplicaAssembly = replicaAssembly ?? StoreAssembly;
         var source = Repository.PathOf(
             "specs",
@@ -231,6 +239,8 @@ internal sealed class StoreProcesses : IDisposable
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
+        if (preload is not null)
+            start.Environment["LD_PRELOAD"] = preload;
         var process = Process.Start(start)!;
         process.OutputDataReceived += Record;
         process.ErrorDataReceived += Record;

@@ -50,6 +50,7 @@ internal static partial class Spelling
         var found = words[0] switch
         {
             "mommie" or "./mommie" => OfTheTool(words),
+            "./test.sh" when words is [_, "--shard", var shard, ..] => OfShard(shard),
             "./test.sh" => OfTests([
                 words[0],
                 .. words.Skip(1).SkipWhile(w => w.Trim('[', ']') is "--long" or "--update"),
@@ -77,6 +78,12 @@ internal static partial class Spelling
                 yield return $"{verb.Name} has no option {word}";
         }
     }
+
+    private static IEnumerable<string> OfShard(string name) =>
+        Words.IsPlaceholder(name)
+        || File.ReadLines(Repository.PathOf("tests", "shards.txt")).Any(line => line.Split(' ')[0] == name)
+            ? []
+            : [$"no shard is named {name}"];
 
     // `./test.sh [--long] [--update] NAME --filter-class '*Class' --filter-method '*words of its name*'`
     private static IEnumerable<string> OfTests(IReadOnlyList<string> words)

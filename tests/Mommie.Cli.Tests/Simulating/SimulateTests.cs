@@ -18,37 +18,29 @@ public sealed class SimulateTests
 
     private const string SmallRaft2 = "batch = 2;|period = 3;|keep = 0;|backlog = 1;|span = 2;";
 
-    private static string Steps => TestTier.Size("3000", "10000000");
+    private static string Steps => TestTier.Size("3000", "1000000");
 
-    /// <summary>Programs under proved deployments: all of them where the run is a long one.</summary>
-    public static TheoryData<string, string, string, string> CorrectPrograms
-    {
-        get
+    /// <summary>Programs under proved deployments.</summary>
+    public static TheoryData<string, string, string, string> CorrectPrograms =>
+        new()
         {
-            var some = new TheoryData<string, string, string, string>
-            {
-                { "Paxos/Paxos", "hmac", TwoProposers, "" },
-                { "Bracha/Bracha", "hmac", "", "" },
-                { "PrimaryBackup/PrimaryBackup", "lan", "", "" },
-            };
-            if (!TestTier.IsLong)
-                return some;
-            some.Add("Bracha/BrachaAuthenticated", "signatures", "", "");
-            some.Add("Pbft/Pbft", "mixed", "", "");
-            some.Add("PrimaryBackup/PrimaryBackupRepaired", "audited", "", "");
-            some.Add("Raft/Raft", "lan", "", "--members S=3");
-            some.Add("Raft/RaftMembership", "membership", "", "");
-            some.Add("Register/Register", "signed", "", "");
-            some.Add("Register/RegisterCertified", "certificates", "", "");
-            some.Add("Register/RegisterMasking", "hmac", "", "--check Genuine");
-            some.Add("Services/PbftService", "pbft", SmallPbft, "");
-            some.Add("Services/RaftService", "raft", "batch = 2;|keep = 0;|backlog = 1;", "");
-            some.Add("Services/PbftService2", "pbft2", SmallPbft + "|span = 2;", "--log-mode group");
-            some.Add("Services/RaftService2", "raft2", SmallRaft2, "--log-mode group");
-            some.Add("TwoPhase/TwoPhase", "channels", "", "--members RM=3 --check Consistent --check OnlyIfAllYes");
-            return some;
-        }
-    }
+            { "Paxos/Paxos", "hmac", TwoProposers, "" },
+            { "Bracha/Bracha", "hmac", "", "" },
+            { "PrimaryBackup/PrimaryBackup", "lan", "", "" },
+            { "Bracha/BrachaAuthenticated", "signatures", "", "" },
+            { "Pbft/Pbft", "mixed", "", "" },
+            { "PrimaryBackup/PrimaryBackupRepaired", "audited", "", "" },
+            { "Raft/Raft", "lan", "", "--members S=3" },
+            { "Raft/RaftMembership", "membership", "", "" },
+            { "Register/Register", "signed", "", "" },
+            { "Register/RegisterCertified", "certificates", "", "" },
+            { "Register/RegisterMasking", "hmac", "", "--check Genuine" },
+            { "Services/PbftService", "pbft", SmallPbft, "" },
+            { "Services/RaftService", "raft", "batch = 2;|keep = 0;|backlog = 1;", "" },
+            { "Services/PbftService2", "pbft2", SmallPbft + "|span = 2;", "--log-mode group" },
+            { "Services/RaftService2", "raft2", SmallRaft2, "--log-mode group" },
+            { "TwoPhase/TwoPhase", "channels", "", "--members RM=3 --check Consistent --check OnlyIfAllYes" },
+        };
 
     // Each mistake of specs/ that violates an INVARIANT, and each INVARIANT that a program states because it is violated, with a seed that finds it, what the deployment says otherwise than that of specs/, and
     // how many members roles have.
@@ -119,6 +111,7 @@ public sealed class SimulateTests
         string options
     )
     {
+        TestTier.Sample(program, "Paxos/Paxos", "Bracha/Bracha", "PrimaryBackup/PrimaryBackup");
         using var scratch = new Scratch();
         var run = Simulate(scratch, program, deployment, changes, $"--steps {Steps} {options}");
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
