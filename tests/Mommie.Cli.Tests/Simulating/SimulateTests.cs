@@ -18,7 +18,7 @@ public sealed class SimulateTests
 
     private const string SmallRaft2 = "batch = 2;|period = 3;|keep = 0;|backlog = 1;|span = 2;";
 
-    private static string Steps => TestTier.Size("3000", "1000000");
+    private static string Steps => TestTier.Size("3000", "10000000");
 
     /// <summary>Programs under proved deployments.</summary>
     public static TheoryData<string, string, string, string> CorrectPrograms =>
