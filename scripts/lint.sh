@@ -73,7 +73,7 @@ lint_python() {
     pyflakes3 "$@"
 }
 
-# TRIGGER is the path that the tests compile into their fault-injection shim.
+# TRIGGER and COUNTER are the paths that the tests compile into their fault-injection shims.
 lint_c() {
     require gcc gcc || return 0
     gcc -fsyntax-only -Wall -Wextra -Werror -DTRIGGER='""' -DCOUNTER='""' "$@"

@@ -32,9 +32,11 @@ public sealed class LatencyTests(ITestOutputHelper output)
         await Task.Delay(TimeSpan.FromSeconds(5), Cancel);
 
         output.WriteLine($"write {write:F1} ms, read {read:F1} ms");
-        Assert.InRange(write, 20, 30);
-        Assert.InRange(read, 0, 5);
-        Assert.Equal(syncs, new FileInfo(counter).Length);
+        Assert.Multiple(
+            () => Assert.InRange(write, 20, 30),
+            () => Assert.InRange(read, 0, 5),
+            () => Assert.Equal(syncs, new FileInfo(counter).Length)
+        );
     }
 
     [Fact]
