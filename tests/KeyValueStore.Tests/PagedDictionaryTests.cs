@@ -50,6 +50,30 @@ public sealed class PagedDictionaryTests
         }
     }
 
+    // A page then has more entries than its index has tags.
+    [Fact]
+    public void Tiny_entries_are_found_after_their_neighbours_change()
+    {
+        const int Keys = 600;
+        var random = new Random(4);
+        var (paged, oracle) = (Empty(), new Dictionary<string, byte[]>());
+        for (var i = 0; i < 10 * Keys; i++)
+        {
+            var key = $"{random.Next(Keys)}";
+            if (random.Next(4) == 0)
+            {
+                Assert.Equal(oracle.Remove(key), paged.Remove(key));
+            }
+            else
+            {
+                paged[key] = oracle[key] = Bytes(random, random.Next(3));
+            }
+        }
+
+        Assert.Single(paged.Snapshot());
+        AssertHolds(oracle, paged, Keys);
+    }
+
     [Fact]
     public void A_small_write_replaces_one_small_page_and_leaves_earlier_snapshots_alone()
     {

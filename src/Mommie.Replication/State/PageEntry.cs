@@ -44,29 +44,13 @@ internal readonly record struct PageEntry(ReadOnlyMemory<byte> Key, ReadOnlyMemo
         return blocks / 2;
     }
 
-    /// <summary>Where the entry of a key is in a page. If there is none, its size is 0 and it would go at that offset.</summary>
-    public static (int Offset, int Size) Locate(ReadOnlySpan<byte> page, ReadOnlySpan<byte> key)
+    public static ReadOnlySpan<byte> KeyAt(ReadOnlySpan<byte> page, int offset) =>
+        page.Slice(offset + Prefix, BinaryPrimitives.ReadInt32LittleEndian(page[offset..]));
+
+    public static int SizeAt(ReadOnlySpan<byte> page, int offset)
     {
-        var offset = 0;
-        while (offset < page.Length)
-        {
-            var keyLength = BinaryPrimitives.ReadInt32LittleEndian(page[offset..]);
-            var size = Prefix + keyLength + Prefix;
-            size += BinaryPrimitives.ReadInt32LittleEndian(page[(offset + Prefix + keyLength)..]);
-            var stored = page.Slice(offset + Prefix, keyLength);
-            var order =
-                keyLength > 0 && !key.IsEmpty && stored[0] != key[0]
-                    ? stored[0] - key[0]
-                    : stored.SequenceCompareTo(key);
-            if (order >= 0)
-            {
-                return (offset, order == 0 ? size : 0);
-            }
-
-            offset += size;
-        }
-
-        return (offset, 0);
+        var keySize = Prefix + BinaryPrimitives.ReadInt32LittleEndian(page[offset..]);
+        return keySize + Prefix + BinaryPrimitives.ReadInt32LittleEndian(page[(offset + keySize)..]);
     }
 
     /// <summary>Sorts entries, and returns the bytes of their page.</summary>

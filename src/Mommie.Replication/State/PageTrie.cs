@@ -25,18 +25,23 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
 
     public PageEntry? Find(ulong hash, ReadOnlySpan<byte> key)
     {
-        var node = root;
-        for (var depth = 0; node is TrieBranch branch; depth++)
-        {
-            node = branch[Bit(hash, depth)];
-        }
-
-        return node is TrieLeaf leaf && PageEntry.Locate(leaf.Bytes.Span, key) is (var offset, > 0)
+        return LeafOf(hash) is { } leaf && leaf.Locate(key) is (_, var offset, > 0)
             ? PageEntry.Read(leaf.Bytes[offset..])
             : null;
     }
 
-    public void Set(ulong hash, PageEntry entry) => Update(ref root, 0, hash, entry.Key.Span, entry);
+    public void Set(ulong hash, PageEntry entry)
+    {
+        // An entry that keeps its size leaves the shape as it is.
+        if (LeafOf(hash) is { } leaf && leaf.Locate(entry.Key.Span) is var slot && slot.Size == entry.Size)
+        {
+            leaf.Splice(slot, entry);
+        }
+        else
+        {
+            Update(ref root, 0, hash, entry.Key.Span, entry);
+        }
+    }
 
     public bool Remove(ulong hash, ReadOnlySpan<byte> key)
     {
@@ -113,6 +118,17 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
         );
     }
 
+    private TrieLeaf? LeafOf(ulong hash)
+    {
+        var node = root;
+        for (var depth = 0; node is TrieBranch branch; depth++)
+        {
+            node = branch[Bit(hash, depth)];
+        }
+
+        return (TrieLeaf?)node;
+    }
+
     private void Update(ref TrieNode? node, int depth, ulong hash, ReadOnlySpan<byte> key, PageEntry? entry)
     {
         if (node is not TrieBranch branch)
@@ -131,8 +147,7 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
 
     private TrieNode? Update(TrieLeaf? leaf, int depth, ReadOnlySpan<byte> key, PageEntry? entry)
     {
-        var page = leaf is null ? [] : leaf.Bytes.Span;
-        var old = PageEntry.Locate(page, key);
+        var old = leaf?.Locate(key) ?? default;
         if (old.Size == 0 && entry is null)
         {
             return leaf;
@@ -147,7 +162,7 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
             return count == 0 ? null : new TrieLeaf([entry!.Value]);
         }
 
-        if (!IsLeaf(count, page.Length + grown, depth))
+        if (!IsLeaf(count, leaf.Length + grown, depth))
         {
             return Split(leaf, entry!.Value, depth);
         }

@@ -23,6 +23,7 @@ internal sealed class TrieLeaf : TrieNode
     private Page? shared;
     private byte[]? owned;
     private ulong? firstHash;
+    private PageIndex? index;
 
     public TrieLeaf(Page page) =>
         (shared, Length, Count) = (page, page.Bytes.Length, PageEntry.CountIn(page.Bytes.Span));
@@ -46,6 +47,8 @@ internal sealed class TrieLeaf : TrieNode
     /// <summary>The entries; valid until the next <see cref="Splice"/>.</summary>
     public ReadOnlyMemory<byte> Bytes => shared?.Bytes ?? owned.AsMemory(0, Length);
 
+    private ReadOnlySpan<byte> Span => shared is null ? owned.AsSpan(0, Length) : shared.Bytes.Span;
+
     /// <summary>The entries as an immutable page: the same object until the next <see cref="Splice"/>.</summary>
     public Page Share()
     {
@@ -53,10 +56,16 @@ internal sealed class TrieLeaf : TrieNode
         return shared;
     }
 
-    /// <summary>Replaces one entry, or an empty range, by another entry or by nothing.</summary>
-    public void Splice((int Offset, int Size) range, PageEntry? entry)
+    public EntrySlot Locate(ReadOnlySpan<byte> key)
     {
-        var old = Bytes.Span;
+        var page = Span;
+        return (index ??= new(page, Count)).Locate(page, key);
+    }
+
+    /// <summary>Replaces one entry, or an empty range, by another entry or by nothing.</summary>
+    public void Splice(EntrySlot range, PageEntry? entry)
+    {
+        var old = Span;
         var size = entry?.Size ?? 0;
         firstHash = null;
         Length += size - range.Size;
@@ -74,6 +83,11 @@ internal sealed class TrieLeaf : TrieNode
         if (!isInPlace || size != range.Size)
         {
             old[(range.Offset + range.Size)..].CopyTo(owned.AsSpan(range.Offset + size));
+        }
+
+        if (size != range.Size)
+        {
+            index?.Splice(range, entry);
         }
 
         entry?.WriteTo(owned.AsSpan(range.Offset));
