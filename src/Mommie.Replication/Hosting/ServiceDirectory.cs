@@ -103,17 +103,7 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
     }
 
     public NodeSetup Open(string name, object application, ReplicationOptions options) =>
-        NodeSetup.Open(
-            Protocol.Program,
-            new()
-            {
-                Directory = Root,
-                Self = name,
-                LogMode = options.LogMode,
-                Limits = options.Limits,
-            },
-            application
-        );
+        NodeSetup.Open(Protocol.Program, HostOptions(name, options), application);
 
     /// <summary>Opens a lane of the replica whose directory this is. One that imports a state must not compact its log after each op.</summary>
     public NodeSetup OpenLane(string name, object application, ReplicationOptions options)
@@ -131,14 +121,7 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
             throw new SettingException(error);
         }
 
-        var host = new NodeHostOptions
-        {
-            Directory = Root,
-            Self = name,
-            LogMode = options.LogMode,
-            Limits = options.Limits,
-        };
-        var setup = NodeSetup.Open(Protocol.Program, directory, host, application);
+        var setup = NodeSetup.Open(Protocol.Program, directory, HostOptions(name, options), application);
         return setup with
         {
             Limits = setup.Limits with
@@ -177,4 +160,14 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
             : throw new SettingException(
                 $"{Root} holds no {role}'s directory: expected one of {string.Join(", ", names)}"
             );
+
+    // Full batches fill LogBytes several times a second, and each snapshot copies the program's log to the pack files.
+    private NodeHostOptions HostOptions(string name, ReplicationOptions options) =>
+        new()
+        {
+            Directory = Root,
+            Self = name,
+            LogMode = options.LogMode,
+            Limits = options.Limits with { SnapshotInterval = TimeSpan.FromSeconds(1) },
+        };
 }

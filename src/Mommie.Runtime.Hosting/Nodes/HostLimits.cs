@@ -65,6 +65,9 @@ public sealed record HostLimits
     /// <summary>The largest call, serialised. A larger one fails with a <see cref="CallRefusedException"/>.</summary>
     public int CallBytes { get; init; } = 2 << 20;
 
+    /// <summary>The least time between two snapshots, unless the write-ahead log outgrows <see cref="LogBytes"/> many times over.</summary>
+    internal TimeSpan SnapshotInterval { get; init; }
+
     /// <summary>Whether fields travel by their hash also where that saves nothing: the values of a simulation are all short.</summary>
     internal bool HashesShortFields { get; init; }
 

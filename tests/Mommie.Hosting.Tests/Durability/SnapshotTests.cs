@@ -59,6 +59,23 @@ public sealed class SnapshotTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Within_the_snapshot_interval_a_log_grows_to_sixteen_times_its_limit()
+    {
+        var limits = new HostLimits { LogBytes = LogBytes / 4, SnapshotInterval = TimeSpan.FromHours(1) };
+        var replica = await cluster.StartAsync(Setup(Replica) with { Limits = limits });
+        var client = await cluster.StartAsync(Setup(Client));
+        var sizes = new List<long> { 0 };
+        for (var number = 1; number < 2000 && sizes[^1] == sizes.Max(); number++)
+        {
+            await Cluster.AskAsync(client, number);
+            sizes.Add((await replica.StatusAsync()).LogBytes);
+        }
+
+        Assert.True(sizes.Max() > 15 * limits.LogBytes, $"it was compacted at {sizes.Max()} bytes");
+        Assert.True(sizes[^1] < sizes.Max(), "it was never compacted");
+    }
+
+    [Fact]
     public async Task After_an_orderly_stop_nothing_is_replayed()
     {
         await ServeAsync(1, 2, 3);

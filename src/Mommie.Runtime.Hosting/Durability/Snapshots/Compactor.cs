@@ -21,14 +21,25 @@ internal sealed class Compactor(
 
     private const long MaxPreallocation = 64L << 20;
 
+    // A WAL of this many times LogBytes does not wait for SnapshotInterval.
+    private const int MaxOvershoot = 16;
+
     private long dueAt = SizeFor(log.SnapshotEnd, 0, setup.Limits);
     private Task running = Task.CompletedTask;
+    private long takenAt = setup.Time.GetTimestamp();
     private bool isBusy;
 
     /// <summary>How many compactions have succeeded since the start.</summary>
     public long Count { get; private set; }
 
-    public bool IsDue => !isBusy && log.Length + BytesOfParts() >= dueAt;
+    public bool IsDue =>
+        !isBusy
+        && log.Length + BytesOfParts() is var bytes
+        && bytes >= dueAt
+        && (
+            bytes / MaxOvershoot >= setup.Limits.LogBytes
+            || setup.Time.GetElapsedTime(takenAt) >= setup.Limits.SnapshotInterval
+        );
 
     /// <summary>Why a notary prevents snapshots; null if it does not.</summary>
     public static string? ObstacleOf(INotary notary) =>
@@ -42,7 +53,7 @@ internal sealed class Compactor(
         {
             var snapshot = save();
             var prerequisite = FlushPartsAsync();
-            isBusy = true;
+            (isBusy, takenAt) = (true, setup.Time.GetTimestamp());
             return () => running = CompactInBackgroundAsync(snapshot.Written, snapshot.ExternalBytes, prerequisite);
         }
         catch (Exception e)
@@ -57,7 +68,7 @@ internal sealed class Compactor(
     public async Task FinishAsync(Func<SnapshotWriter> save)
     {
         await running;
-        await CompactAsync(save().Written, 0, FlushPartsAsync());
+        await CompactAsync(save().Written, 0, 0, FlushPartsAsync());
     }
 
     // Growth by half a snapshot's cost bounds both the write amplification and the replay, relative to the live state.
@@ -77,9 +88,14 @@ internal sealed class Compactor(
 
     private Task FlushPartsAsync() => Task.WhenAll(parts.Select(part => part.FlushAsync()));
 
-    private async Task CompactAsync(ReadOnlyMemory<byte> snapshot, long externalBytes, Task prerequisite)
+    private async Task CompactAsync(
+        ReadOnlyMemory<byte> snapshot,
+        long externalBytes,
+        long overshoot,
+        Task prerequisite
+    )
     {
-        var size = Math.Min(SizeFor(snapshot.Length, 0, setup.Limits), snapshot.Length + MaxPreallocation);
+        var size = Math.Min(SizeFor(snapshot.Length, 0, setup.Limits) + overshoot, snapshot.Length + MaxPreallocation);
         await log.CompactAsync(snapshot, size, prerequisite);
         dueAt = SizeFor(log.SnapshotEnd, externalBytes, setup.Limits);
         Count++;
@@ -94,7 +110,9 @@ internal sealed class Compactor(
         Exception? failure = null;
         try
         {
-            await CompactAsync(snapshot, externalBytes, prerequisite);
+            // The next file is likely to grow as far, and an fsync that extends a file takes twice as long.
+            var overshoot = setup.Limits.SnapshotInterval > TimeSpan.Zero ? Math.Max(0, log.Length - dueAt) : 0;
+            await CompactAsync(snapshot, externalBytes, overshoot, prerequisite);
         }
         catch (IOException e)
         {
