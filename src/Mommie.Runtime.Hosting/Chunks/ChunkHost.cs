@@ -191,14 +191,14 @@ internal sealed class ChunkHost : IDisposable
 
     // The declared size of a missing value is an upper bound: it may share chunks with those that are charged.
     private bool HasRoom(Principal payer, IReadOnlyList<RootReference> roots) =>
-        roots
-            .GroupBy(root => root.Type)
-            .All(ofType =>
-                ofType.Aggregate(
-                    content.Quota.RoomOf(payer, ofType.Key),
-                    (room, root) => room < 0 || content.Store.Find(root.Id) is not null ? room : room - root.Id.Cost()
-                ) >= 0
-            );
+        roots is [var only]
+            ? RoomAfter(content.Quota.RoomOf(payer, only.Type), only) >= 0
+            : roots
+                .GroupBy(root => root.Type)
+                .All(ofType => ofType.Aggregate(content.Quota.RoomOf(payer, ofType.Key), RoomAfter) >= 0);
+
+    private long RoomAfter(long room, RootReference root) =>
+        room < 0 || content.Store.Find(root.Id) is not null ? room : room - root.Id.Cost();
 
     // One page is free, so that the limit is that of the sender's own check.
     private (RootReference Root, long Limit)? Oversized(IReadOnlyList<RootReference> roots)
@@ -230,6 +230,11 @@ internal sealed class ChunkHost : IDisposable
         {
             value.Holders.Add(statement.Issuer);
             value.Holders.UnionWith(statement.Verifiers);
+        }
+
+        if (present.Count == roots.Count)
+        {
+            return awaited;
         }
 
         foreach (var root in roots.ExceptBy(present.Select(value => value.Id), root => root.Id))

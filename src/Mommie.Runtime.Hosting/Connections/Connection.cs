@@ -1,6 +1,5 @@
 using System.Buffers;
 using Mommie.Runtime.Hosting.Connections.Security;
-using Mommie.Runtime.Hosting.Connections.Sharing;
 using Mommie.Runtime.Hosting.Durability;
 using Mommie.Runtime.Hosting.Loops;
 
@@ -33,7 +32,7 @@ internal sealed class Connection(EventLoop loop, Peer peer, Stream stream, HostL
         var buffer = new byte[ReadSize];
         try
         {
-            (stream as Strand)?.Divert(input.Feed);
+            (stream as AsyncStream)?.Divert(input.Feed);
             while (Closed is null)
             {
                 var reading = stream.ReadAsync(buffer);

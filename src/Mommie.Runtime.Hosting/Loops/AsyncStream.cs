@@ -22,6 +22,9 @@ internal abstract class AsyncStream : Stream
         set => throw new NotSupportedException();
     }
 
+    /// <summary>Lets the stream push bytes to a sink on the event loop instead of completing a read. The order is kept.</summary>
+    public abstract void Divert(Action<ReadOnlySpan<byte>> to);
+
     /// <inheritdoc/>
     public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
         ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();

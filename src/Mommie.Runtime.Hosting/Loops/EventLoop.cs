@@ -232,7 +232,7 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
     // Waits until there is something to do, and takes it.
     private bool Next()
     {
-        while (true)
+        for (var hasPolled = false; ; hasPolled = true)
         {
             Look();
             poller?.Tell();
@@ -254,8 +254,12 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
             if (!waiting)
             {
                 // Sockets have their turn also while there is always something else to do.
-                poller?.Wait(0);
-                poller?.Tell();
+                if (!hasPolled)
+                {
+                    poller?.Wait(0);
+                    poller?.Tell();
+                }
+
                 lock (posting)
                 {
                     (arriving, arrived) = (arrived, arriving);

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.ExceptionServices;
 
 namespace Mommie.Runtime.Hosting.Loops;
 
@@ -15,6 +16,8 @@ internal sealed class PolledStream : AsyncStream, IPolled
     private readonly int descriptor;
     private readonly Readiness readable;
     private readonly Readiness writable;
+    private Action<ReadOnlySpan<byte>>? diverted;
+    private ExceptionDispatchInfo? failure;
     private volatile bool isClosed;
 
     /// <summary>Takes over a socket with which nothing asynchronous was done: .NET would go on watching it.</summary>
@@ -62,9 +65,16 @@ internal sealed class PolledStream : AsyncStream, IPolled
     }
 
     /// <inheritdoc/>
+    public override void Divert(Action<ReadOnlySpan<byte>> to) => diverted = to;
+
+    /// <inheritdoc/>
     public void Changed()
     {
-        readable.Set();
+        if (diverted is null || isClosed || !readable.IsAwaited || !Drain(diverted))
+        {
+            readable.Set();
+        }
+
         writable.Set();
     }
 
@@ -73,6 +83,7 @@ internal sealed class PolledStream : AsyncStream, IPolled
     {
         while (true)
         {
+            failure?.Throw();
             ObjectDisposedException.ThrowIf(isClosed, this);
             if (!readable.IsReady)
             {
@@ -137,6 +148,31 @@ internal sealed class PolledStream : AsyncStream, IPolled
         }
 
         base.Dispose(disposing);
+    }
+
+    // False if the waiting read has to go on: there is more, the stream has ended, or something has failed.
+    private bool Drain(Action<ReadOnlySpan<byte>> take)
+    {
+        try
+        {
+            var count = socket.Receive(poller.Buffer.AsSpan(), SocketFlags.None, out var error);
+            if (error != SocketError.Success)
+            {
+                return error == SocketError.WouldBlock ? true : throw Loss(error);
+            }
+
+            if (count > 0)
+            {
+                take(poller.Buffer.AsSpan(0, count));
+            }
+
+            return count > 0 && count < poller.Buffer.Length;
+        }
+        catch (Exception e)
+        {
+            failure = ExceptionDispatchInfo.Capture(e);
+            return false;
+        }
     }
 
     private static IOException Loss(SocketError error)

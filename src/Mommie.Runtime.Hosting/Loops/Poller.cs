@@ -47,6 +47,9 @@ internal sealed class Poller : IDisposable
 
     private Poller(int handle, int alarm) => (this.handle, this.alarm) = (handle, alarm);
 
+    /// <summary>A receive buffer for the duration of one <see cref="IPolled.Changed"/>.</summary>
+    public byte[] Buffer { get; } = new byte[1 << 16];
+
     /// <summary>Makes one.</summary>
     /// <returns>Null where the system has none.</returns>
     public static Poller? Create()
@@ -58,7 +61,7 @@ internal sealed class Poller : IDisposable
 
         var handle = CreateEpoll(CloseOnExec);
         var alarm = handle < 0 ? -1 : CreateEvent(0, CloseOnExec | NonBlocking);
-        if (alarm < 0 || Control(handle, Add, alarm, Event(In, alarm)) < 0)
+        if (alarm < 0 || Control(handle, Add, alarm, Event(In | EdgeTriggered, alarm)) < 0)
         {
             _ = alarm < 0 || Close(alarm) < 0;
             _ = handle < 0 || Close(handle) < 0;
@@ -106,11 +109,9 @@ internal sealed class Poller : IDisposable
         for (var i = 0; i < happened; i++)
         {
             var descriptor = BinaryPrimitives.ReadInt32LittleEndian(events.AsSpan(((i + 1) * EventSize) - 8));
-            if (descriptor == alarm)
-            {
-                _ = Read(alarm, out _, sizeof(long));
-            }
-            else if (polled.TryGetValue(descriptor, out var owner))
+
+            // The alarm is never read: each write is an edge, and its counter has 64 bits.
+            if (polled.TryGetValue(descriptor, out var owner))
             {
                 owner.Changed();
             }
@@ -149,9 +150,6 @@ internal sealed class Poller : IDisposable
 
     [DllImport("libc", EntryPoint = "write", SetLastError = true)]
     private static extern nint Write(int descriptor, in long value, nint size);
-
-    [DllImport("libc", EntryPoint = "read", SetLastError = true)]
-    private static extern nint Read(int descriptor, out long value, nint size);
 
     [DllImport("libc", EntryPoint = "close", SetLastError = true)]
     private static extern int Close(int descriptor);

@@ -12,6 +12,9 @@ internal sealed class Readiness(EventLoop loop)
     /// <summary>Whether the socket is worth trying.</summary>
     public bool IsReady => Volatile.Read(ref isReady) == 1;
 
+    /// <summary>Whether somebody waits for it.</summary>
+    public bool IsAwaited => Volatile.Read(ref waiting) is not null;
+
     /// <summary>The socket is going to be tried.</summary>
     public void Clear() => Interlocked.Exchange(ref isReady, 0);
 

@@ -20,7 +20,7 @@ internal sealed class Strand(Trunk trunk, EventLoop loop, int number, HostLimits
     private Action<ReadOnlySpan<byte>>? sink;
 
     /// <summary>Pushes unread and future bytes to a sink on the event loop. Reads then only report the end of the stream.</summary>
-    public void Divert(Action<ReadOnlySpan<byte>> to)
+    public override void Divert(Action<ReadOnlySpan<byte>> to)
     {
         var early = new byte[count];
         Take(early);

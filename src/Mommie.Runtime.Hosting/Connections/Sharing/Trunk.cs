@@ -50,12 +50,13 @@ internal sealed class Trunk(EventLoop loop, Stream carrier, HostLimits limits) :
     public async Task ReadAsync()
     {
         var bytes = new byte[ReadSize];
-        var count = 0;
+        var input = new Reassembler(Take);
+        (carrier as PolledStream)?.Divert(input.Feed);
         try
         {
             while (!IsClosed)
             {
-                var reading = carrier.ReadAsync(bytes.AsMemory(count));
+                var reading = carrier.ReadAsync(bytes);
                 if (reading.IsCompleted)
                 {
                     // More is there already: others have their turn first.
@@ -68,11 +69,7 @@ internal sealed class Trunk(EventLoop loop, Stream carrier, HostLimits limits) :
                     break;
                 }
 
-                LastReceived = loop.Now;
-                count += read;
-                var taken = Take(bytes.AsSpan(0, count));
-                count -= taken;
-                bytes.AsSpan(taken, count).CopyTo(bytes);
+                input.Feed(bytes.AsSpan(0, read));
             }
         }
         catch (Exception e) when (Connection.IsLoss(e))
@@ -181,6 +178,7 @@ internal sealed class Trunk(EventLoop loop, Stream carrier, HostLimits limits) :
     // Passes on what is there; a piece that has not come whole stays.
     private int Take(ReadOnlySpan<byte> bytes)
     {
+        LastReceived = loop.Now;
         var taken = 0;
         while (!IsClosed && bytes.Length - taken >= HeaderSize)
         {

@@ -69,7 +69,9 @@ internal sealed class ChunkStore(IReadOnlyCollection<string> types, bool isSimul
         }
 
         var roots = new List<RootReference>();
-        return scan(statement.Record.Span, roots) ? [.. roots.DistinctBy(root => root.Id)] : [];
+        return !scan(statement.Record.Span, roots) ? []
+            : roots.Count == 1 ? roots
+            : [.. roots.DistinctBy(root => root.Id)];
     }
 
     public Content? Find(ChunkId root) =>
