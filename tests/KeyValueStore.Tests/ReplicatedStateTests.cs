@@ -58,7 +58,7 @@ public sealed class ReplicatedStateTests
     {
         var (random, replica) = (new Random(1), NewReplica());
         Call[] calls = [Call.Of(CallKind.Upgrade, 2), Call.Of(CallKind.BeginBackup, 1), Command("get")];
-        var valid = new CallBatch(1, default, calls).Encode().Pages[0].Bytes;
+        var valid = new CallBatch(1, default, [.. calls]).Encode().Pages[0].Bytes;
         for (var i = 0; i < TestTier.Size(300, 100_000); i++)
         {
             var bytes = valid[..(random.Next(3) == 0 ? random.Next(1, valid.Length) : valid.Length)].ToArray();

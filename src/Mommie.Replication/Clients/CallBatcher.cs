@@ -71,30 +71,16 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
         );
 
     /// <exception cref="OutcomeUnknownException">No answer came.</exception>
-    public async Task<Answer> SubmitAsync(Call call, TimeSpan timeout, CancellationToken cancellation)
+    public Task<Answer> SubmitAsync(Call call, TimeSpan timeout, CancellationToken cancellation)
     {
-        cancellation.ThrowIfCancellationRequested();
-        var node = new LinkedListNode<PendingCall>(new(call, timeout));
-        using var registration = cancellation.UnsafeRegister(
-            static (pending, token) => ((PendingCall)pending!).TrySetCanceled(token),
-            node.Value
-        );
-        Enqueue(node);
-        try
+        if (cancellation.IsCancellationRequested)
         {
-            return await node.Value.Task.ConfigureAwait(false);
+            return Task.FromCanceled<Answer>(cancellation);
         }
-        finally
-        {
-            if (node.Value.Task.IsCompletedSuccessfully)
-            {
-                Resume();
-            }
-            else
-            {
-                Withdraw(node);
-            }
-        }
+
+        var pending = new PendingCall(this, call, timeout);
+        Enqueue(pending.Node);
+        return cancellation.CanBeCanceled ? pending.WaitAsync(cancellation) : pending.Task;
     }
 
     private static void Fail(IEnumerable<PendingCall> calls, Exception cause)
@@ -167,6 +153,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
     {
         lock (gate)
         {
+            node.Value.IsWithdrawn = true;
             if (node.List is not null)
             {
                 Dequeue(node);
@@ -262,7 +249,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
             lastSeen = lastSeen.State == 0 ? result.Outcome : lastSeen;
             foreach (var unexecuted in batch.Nodes.Skip(result.Answers.Count).Reverse())
             {
-                if (!unexecuted.Value.Task.IsCompleted)
+                if (!unexecuted.Value.IsWithdrawn)
                 {
                     queue.AddFirst(unexecuted);
                     queuedBytes += unexecuted.Value.Call.Size;
@@ -277,26 +264,18 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
 
         // This thread resumes the last caller itself, which saves a lone call one wake-up.
         var count = Math.Min(batch.Nodes.Count, result.Answers.Count);
-        for (var i = 0; i < count - 1; i++)
+        for (var i = 0; i < count; i++)
         {
-            ThreadPool.UnsafeQueueUserWorkItem(
-                static item => item.Batcher.Deliver(item.Call, item.Answer),
-                (Batcher: this, Call: batch.Nodes[i].Value, Answer: result.Answers[i]),
-                preferLocal: true
-            );
-        }
-
-        if (count > 0)
-        {
-            Deliver(batch.Nodes[count - 1].Value, result.Answers[count - 1]);
-        }
-    }
-
-    private void Deliver(PendingCall call, Answer answer)
-    {
-        if (!call.TrySetResult(answer))
-        {
-            Resume();
+            var call = batch.Nodes[i].Value;
+            call.Answer = result.Answers[i];
+            if (i < count - 1)
+            {
+                ThreadPool.UnsafeQueueUserWorkItem(call, preferLocal: true);
+            }
+            else
+            {
+                call.Execute();
+            }
         }
     }
 
@@ -320,9 +299,18 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
         public bool IsAbandoned() => Nodes.TrueForAll(node => node.Value.Task.IsCompleted);
     }
 
-    private sealed class PendingCall(Call call, TimeSpan timeout) : TaskCompletionSource<Answer>
+    private sealed class PendingCall(CallBatcher batcher, Call call, TimeSpan timeout)
+        : TaskCompletionSource<Answer>,
+            IThreadPoolWorkItem
     {
         public Call Call => call;
+
+        public LinkedListNode<PendingCall> Node => field ??= new(this);
+
+        public Answer Answer { get; set; }
+
+        /// <summary>Whether it must not be queued again. Guarded by the batcher's lock.</summary>
+        public bool IsWithdrawn { get; set; }
 
         /// <summary>When it times out, on <see cref="Environment.TickCount64"/>.</summary>
         public long Due { get; } =
@@ -333,6 +321,36 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
         public void Expire() => Fail(TimedOut(timeout));
 
         // The caller must not resume under the batcher's lock.
-        public void Fail(Exception failure) => ThreadPool.UnsafeQueueUserWorkItem(_ => TrySetException(failure), null);
+        public void Fail(Exception failure) =>
+            ThreadPool.UnsafeQueueUserWorkItem(
+                _ =>
+                {
+                    batcher.Withdraw(Node);
+                    TrySetException(failure);
+                },
+                null
+            );
+
+        /// <summary>Resumes the caller with <see cref="Answer"/>. The batcher learns of it first, since the caller may block.</summary>
+        public void Execute()
+        {
+            batcher.Resume();
+            TrySetResult(Answer);
+        }
+
+        public async Task<Answer> WaitAsync(CancellationToken cancellation)
+        {
+            using var registration = cancellation.UnsafeRegister(
+                static (pending, token) => ((PendingCall)pending!).Cancel(token),
+                this
+            );
+            return await Task.ConfigureAwait(false);
+        }
+
+        private void Cancel(CancellationToken token)
+        {
+            batcher.Withdraw(Node);
+            TrySetCanceled(token);
+        }
     }
 }

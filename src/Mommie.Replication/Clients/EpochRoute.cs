@@ -97,20 +97,17 @@ internal sealed class EpochRoute : IDisposable
                     return new(AnswerStatus.Denied, default);
                 }
 
-                if (Environment.TickCount64 >= due && Send(delivery, next, pending, over.Token) is { } used)
+                var now = Environment.TickCount64;
+                if (now >= due && Send(delivery, next, pending, over.Token) is { } used)
                 {
-                    (next, due, hedge) = (
-                        used + 1,
-                        Environment.TickCount64 + hedge,
-                        Math.Min(2 * hedge, LongestHedgeMilliseconds)
-                    );
+                    (next, due, hedge) = (used + 1, now + hedge, Math.Min(2 * hedge, LongestHedgeMilliseconds));
                 }
 
                 var wait =
-                    due - Environment.TickCount64 is > 0 and var left && left < CheckPeriod.TotalMilliseconds
+                    due - now is > 0 and var left && left < CheckPeriod.TotalMilliseconds
                         ? TimeSpan.FromMilliseconds(left)
                         : CheckPeriod;
-                await Signal.WaitAsync(Task.WhenAny([.. pending, pulse]), wait, over.Token).ConfigureAwait(false);
+                await Signal.WaitAsync(Task.WhenAny([.. pending, pulse]), wait, over.Token);
                 foreach (var task in pending.FindAll(task => task.IsCompleted))
                 {
                     pending.Remove(task);
@@ -153,12 +150,12 @@ internal sealed class EpochRoute : IDisposable
 
             if (host.Admission is null)
             {
-                await Signal.WaitAsync(pulse, CheckPeriod, Closing).ConfigureAwait(false);
+                await Signal.WaitAsync(pulse, CheckPeriod, Closing);
                 continue;
             }
 
             var asking = AskAsync(host.Index, host.Admission.Connection, Request.Query, batch, Closing);
-            await Signal.WaitAsync(asking, TimeSpan.FromMilliseconds(patience), Closing).ConfigureAwait(false);
+            await Signal.WaitAsync(asking, TimeSpan.FromMilliseconds(patience), Closing);
             var answer = asking.IsCompleted ? (await asking.ConfigureAwait(false)).Answer : (Answer?)null;
             if (answer?.Status is AnswerStatus.Ok or AnswerStatus.Outdated)
             {

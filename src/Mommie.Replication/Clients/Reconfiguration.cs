@@ -166,7 +166,7 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
                 moved = Client.Moved.Next
             )
             {
-                await Signal.WaitAsync(moved, RetryPause, cancellation).ConfigureAwait(false);
+                await Signal.WaitAsync(moved, RetryPause, cancellation);
             }
         }
         finally
@@ -233,7 +233,7 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
                 presented.UnionWith(presenting.IsCompletedSuccessfully ? [certificate.Fact] : []);
             }
 
-            await Signal.WaitAsync(pulse, RetryPause, done).ConfigureAwait(false);
+            await Signal.WaitAsync(pulse, RetryPause, done);
         }
     }
 

@@ -234,7 +234,7 @@ internal sealed class ServiceConnection : IAsyncDisposable
                 return;
             }
 
-            await Signal.WaitAsync(moved, Timeout.InfiniteTimeSpan, stop).ConfigureAwait(false);
+            await Signal.WaitAsync(moved, Timeout.InfiniteTimeSpan, stop);
         }
     }
 

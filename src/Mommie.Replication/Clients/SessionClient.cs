@@ -164,10 +164,10 @@ internal sealed class SessionClient : IDisposable
         }
 
         var offset = ServiceClock.Local + Latest().ClockLead - Environment.TickCount64;
-        var calls = batch.Calls.Select(call =>
+        var calls = batch.Calls.ConvertAll(call =>
             call.Deadline == long.MaxValue ? call : call with { Deadline = call.Deadline + offset }
         );
-        var (answer, wasSent) = await DeliverAsync(session, [.. calls], isAbandoned).ConfigureAwait(false);
+        var (answer, wasSent) = await DeliverAsync(session, calls, isAbandoned).ConfigureAwait(false);
         return answer switch
         {
             null => new(default, []),
@@ -202,7 +202,7 @@ internal sealed class SessionClient : IDisposable
 
     private async Task<(Answer? Answer, bool WasSent)> DeliverAsync(
         Session session,
-        IReadOnlyList<Call> calls,
+        List<Call> calls,
         Func<bool> isAbandoned
     )
     {

@@ -179,7 +179,11 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
             op.FindAll(chunk => chunk.Children is not null),
             op.FindAll(chunk => chunk.Children is null)
         );
-        Call[] calls = [new(CallKind.Certificate, ServiceJson.Write(offer)), Call.Of(CallKind.Import, branches.Count)];
+        List<Call> calls =
+        [
+            new(CallKind.Certificate, ServiceJson.Write(offer)),
+            Call.Of(CallKind.Import, branches.Count),
+        ];
         var batch = new CallBatch(CallBatch.NewNonce(), default, calls).Encode();
         op.Clear();
         opBytes = 0;

@@ -56,7 +56,7 @@ internal sealed class Mover : IDisposable
             var isBusy = host.Replicas.Any(r =>
                 r.View.Current?.Record is { Arrival: not null } or { Departure: not null }
             );
-            await Signal.WaitAsync(woken, isBusy ? BusyPeriod : IdlePeriod, stop).ConfigureAwait(false);
+            await Signal.WaitAsync(woken, isBusy ? BusyPeriod : IdlePeriod, stop);
         }
 
         await Task.WhenAll(jobs.Values).ConfigureAwait(false);

@@ -104,6 +104,9 @@ internal sealed class EpochReplica : IAsyncDisposable
     /// <summary>The old hosts that have failed to supply a chunk, which are asked last.</summary>
     public ConcurrentDictionary<string, bool> FailedSources { get; } = new();
 
+    /// <summary>Whether its program has leadership transfer.</summary>
+    public bool CanTransfer => protocol.Transfer is not null;
+
     public CancellationToken Stopping => stopping.Token;
 
     /// <summary>Whether the node, or every lane, had to stop.</summary>
@@ -163,7 +166,7 @@ internal sealed class EpochReplica : IAsyncDisposable
     /// Runs queries at this replica, after a round of reads or, under PBFT, a barrier. The answer is
     /// <see cref="AnswerStatus.Outdated"/> if they have to be ordered instead.
     /// </summary>
-    public async Task<Answer> QueryAsync(IReadOnlyList<Call> queries, CancellationToken cancellation)
+    public async Task<Answer> QueryAsync(List<Call> queries, CancellationToken cancellation)
     {
         long? position = null;
         if (protocol.Read is null)
@@ -185,7 +188,7 @@ internal sealed class EpochReplica : IAsyncDisposable
 
         var read = new PendingRead(queries, position);
         Node.Post(() => supervisor.Read(read));
-        await Signal.WaitAsync(read.Answer.Task, HostConnection.AnswerTime / 2, cancellation).ConfigureAwait(false);
+        await Signal.WaitAsync(read.Answer.Task, HostConnection.AnswerTime / 2, cancellation);
         read.Answer.TrySetResult(new(AnswerStatus.Retry, default));
         return await read.Answer.Task.ConfigureAwait(false);
     }
@@ -194,7 +197,7 @@ internal sealed class EpochReplica : IAsyncDisposable
     /// <returns>False if it does not lead, or its program cannot.</returns>
     public bool BeginTransfer()
     {
-        if (protocol.Transfer is null || View.Leader != name || Node.Completion.IsCompleted)
+        if (!CanTransfer || View.Leader != name || Node.Completion.IsCompleted)
         {
             return false;
         }

@@ -34,6 +34,9 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
 {
     private static readonly TimeSpan TransferTimeAtStop = TimeSpan.FromMilliseconds(400);
 
+    // Long enough for a lane to find the new leader, or a caller another host.
+    private static readonly TimeSpan DrainTime = TimeSpan.FromMilliseconds(75);
+
     private readonly HostDirectory directory;
     private readonly FrontDoor door;
     private readonly HostServer server;
@@ -49,6 +52,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     private (byte[]? Blueprint, IReadOnlyDictionary<string, string> Addresses) firstAddresses;
     private Epoch? current;
     private Task moving = Task.CompletedTask;
+    private Task? warmUp;
     private Task? disposed;
 
     /// <exception cref="SettingException">The directory or the state machine cannot be used.</exception>
@@ -222,6 +226,11 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         );
         Changed.Pulse();
         NoteCurrent();
+        if (Current is { CanTransfer: true, View: { Leader: not null, Current.Record.Phase: Phase.Serving } } serving)
+        {
+            warmUp ??= Task.Run(() => HostSession.WarmUpAsync(this, serving));
+        }
+
         return facts;
     }
 
@@ -425,13 +434,17 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         }
     }
 
+    // Leadership, callers and the replica leave one after another, so that no call waits for more than one of these changes.
     private async Task StopAsync()
     {
-        await TransferAsync(TransferTimeAtStop, CancellationToken.None).ConfigureAwait(false);
+        var hasLed = await TransferAsync(TransferTimeAtStop, CancellationToken.None).ConfigureAwait(false);
+        var drainTime = hasLed ? DrainTime : TimeSpan.Zero;
+        await Task.Delay(drainTime).ConfigureAwait(false);
         await stopping.CancelAsync().ConfigureAwait(false);
         door.Dispose();
         server.Dispose();
         probe.Dispose();
+        await Task.Delay(drainTime).ConfigureAwait(false);
         await moving.ConfigureAwait(false);
         await installing.WaitAsync().ConfigureAwait(false);
         await Task.WhenAll(replicas.Select(replica => replica.DisposeAsync().AsTask())).ConfigureAwait(false);

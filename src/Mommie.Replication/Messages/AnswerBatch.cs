@@ -43,6 +43,17 @@ internal readonly record struct Answer(AnswerStatus Status, ReadOnlyMemory<byte>
     public static Answer Skipped { get; } =
         Reject("the operator has skipped this call's batch, so it was not executed");
 
+    public static int SizeOf(List<Answer> answers)
+    {
+        var size = 0;
+        foreach (var answer in answers)
+        {
+            size += answer.Size;
+        }
+
+        return size;
+    }
+
     public static List<Answer> ReadAll(ref ByteCursor cursor)
     {
         var answers = new List<Answer>();
@@ -54,7 +65,7 @@ internal readonly record struct Answer(AnswerStatus Status, ReadOnlyMemory<byte>
         return answers;
     }
 
-    public static void WriteAll(ArrayBufferWriter<byte> buffer, IReadOnlyList<Answer> answers)
+    public static void WriteAll(ArrayBufferWriter<byte> buffer, List<Answer> answers)
     {
         foreach (var answer in answers)
         {
@@ -103,16 +114,16 @@ internal readonly record struct Outcome(long Position, long Answers, long State)
 }
 
 /// <summary>The protocol's <c>Result</c>. Calls beyond the last answer were not executed, and may be sent again.</summary>
-internal sealed record AnswerBatch(Outcome Outcome, IReadOnlyList<Answer> Answers)
+internal sealed record AnswerBatch(Outcome Outcome, List<Answer> Answers)
 {
-    public static AnswerBatch Of(long position, long stateDigest, IReadOnlyList<Answer> answers)
+    public static AnswerBatch Of(long position, long stateDigest, List<Answer> answers)
     {
         // Hashed in one piece: a call into the native library costs more than a typical answer's bytes.
-        var text = new ArrayBufferWriter<byte>();
+        var text = new ArrayBufferWriter<byte>(1 + Answer.SizeOf(answers));
         foreach (var answer in answers)
         {
             text.WriteByte((byte)answer.Status);
-            text.Write(answer.Payload.Span);
+            text.WriteBytes(answer.Payload.Span);
         }
 
         return new(new(position, (long)ShortHash.Prefix(text.WrittenSpan), stateDigest), answers);
@@ -138,7 +149,7 @@ internal sealed record AnswerBatch(Outcome Outcome, IReadOnlyList<Answer> Answer
 
     public PagedValue Encode()
     {
-        var buffer = new ArrayBufferWriter<byte>(Outcome.Size + Answers.Sum(answer => answer.Size));
+        var buffer = new ArrayBufferWriter<byte>(Outcome.Size + Answer.SizeOf(Answers));
         Outcome.WriteTo(buffer);
         Answer.WriteAll(buffer, Answers);
         return new([new(buffer.WrittenMemory)]);

@@ -39,7 +39,21 @@ internal struct ByteCursor(ReadOnlyMemory<byte> bytes)
 /// <summary>Writes what <see cref="ByteCursor"/> reads.</summary>
 internal static class BufferWriting
 {
-    public static void WriteByte(this ArrayBufferWriter<byte> buffer, byte value) => buffer.Write([value]);
+    public static void WriteByte(this ArrayBufferWriter<byte> buffer, byte value)
+    {
+        buffer.GetSpan(1)[0] = value;
+        buffer.Advance(1);
+    }
+
+    /// <summary>Unlike the extension method of <see cref="IBufferWriter{T}"/>, it makes no interface calls.</summary>
+    public static void WriteBytes(this ArrayBufferWriter<byte> buffer, ReadOnlySpan<byte> bytes)
+    {
+        if (!bytes.IsEmpty)
+        {
+            bytes.CopyTo(buffer.GetSpan(bytes.Length));
+            buffer.Advance(bytes.Length);
+        }
+    }
 
     public static void WriteInt32(this ArrayBufferWriter<byte> buffer, int value)
     {
@@ -56,6 +70,6 @@ internal static class BufferWriting
     public static void WriteBlock(this ArrayBufferWriter<byte> buffer, ReadOnlySpan<byte> block)
     {
         buffer.WriteInt32(block.Length);
-        buffer.Write(block);
+        buffer.WriteBytes(block);
     }
 }

@@ -75,6 +75,17 @@ internal readonly record struct Call(CallKind Kind, ReadOnlyMemory<byte> Payload
 
     public int Size => 1 + sizeof(int) + Payload.Length;
 
+    public static int SizeOf(List<Call> calls)
+    {
+        var size = 0;
+        foreach (var call in calls)
+        {
+            size += call.Size;
+        }
+
+        return size;
+    }
+
     public static Call Of(CallKind kind, params ReadOnlySpan<long> arguments)
     {
         var payload = new ArrayBufferWriter<byte>();
@@ -91,7 +102,7 @@ internal readonly record struct Call(CallKind Kind, ReadOnlyMemory<byte> Payload
 /// <param name="Nonce">Distinguishes it from every other batch, also from those of the client's earlier starts.</param>
 /// <param name="Seen">The client's previous answer, for replicas to compare with their own.</param>
 /// <param name="Calls">The calls.</param>
-internal sealed record CallBatch(long Nonce, Outcome Seen, IReadOnlyList<Call> Calls)
+internal sealed record CallBatch(long Nonce, Outcome Seen, List<Call> Calls)
 {
     public const int HeaderBytes = sizeof(long) + Outcome.Size;
 
@@ -123,7 +134,7 @@ internal sealed record CallBatch(long Nonce, Outcome Seen, IReadOnlyList<Call> C
 
     public PagedValue Encode()
     {
-        var buffer = new ArrayBufferWriter<byte>(HeaderBytes + Calls.Sum(call => call.Size));
+        var buffer = new ArrayBufferWriter<byte>(HeaderBytes + Call.SizeOf(Calls));
         buffer.WriteInt64(Nonce);
         Seen.WriteTo(buffer);
         foreach (var call in Calls)

@@ -36,6 +36,19 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
 
     private bool HasMoved => replica?.Epoch is not { } epoch || host.Number > epoch.Number;
 
+    /// <summary>
+    /// Sends a host an empty envelope, which replicas deny, and an empty batch of queries. Callers that fail over to it would
+    /// otherwise wait while it JIT-compiles both paths.
+    /// </summary>
+    public static async Task WarmUpAsync(ReplicaHost host, EpochReplica replica)
+    {
+        var session = new HostSession(host, replica, () => { }) { isCaller = true };
+        await session.AnswerAsync(Request.Submit, new byte[sizeof(long)], replica.Stopping).ConfigureAwait(false);
+        await session
+            .AnswerAsync(Request.Query, new byte[CallBatch.HeaderBytes], replica.Stopping)
+            .ConfigureAwait(false);
+    }
+
     public async Task<Answer> AnswerAsync(Request request, byte[] payload, CancellationToken ended)
     {
         try
@@ -147,7 +160,7 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
     private async Task<Answer> VouchAsync(byte[] digest, CancellationToken ended)
     {
         var answer = replica!.View.Answers.WaitAsync(digest);
-        await Signal.WaitAsync(answer, HostConnection.AnswerTime, ended).ConfigureAwait(false);
+        await Signal.WaitAsync(answer, HostConnection.AnswerTime, ended);
         return answer.IsCompletedSuccessfully ? Answer.Ok(await answer.ConfigureAwait(false)) : Retry;
     }
 

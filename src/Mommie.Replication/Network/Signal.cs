@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 
 namespace Mommie.Replication.Network;
 
@@ -11,8 +12,8 @@ internal sealed class Signal
     public Task Next => Volatile.Read(ref next).Task;
 
     /// <summary>Waits for a task, a timeout or cancellation, and never throws.</summary>
-    public static async Task WaitAsync(Task task, TimeSpan timeout, CancellationToken cancellation) =>
-        await task.WaitAsync(timeout, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    public static ConfiguredTaskAwaitable WaitAsync(Task task, TimeSpan timeout, CancellationToken cancellation) =>
+        task.WaitAsync(timeout, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     /// <summary>Waits for a time or cancellation, and never throws.</summary>
     public static async Task PauseAsync(TimeSpan time, CancellationToken cancellation) =>
@@ -32,7 +33,7 @@ internal sealed class Signal
                 return false;
             }
 
-            await WaitAsync(pulse, left, cancellation).ConfigureAwait(false);
+            await WaitAsync(pulse, left, cancellation);
         }
 
         return true;

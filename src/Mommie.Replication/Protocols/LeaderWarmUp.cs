@@ -8,8 +8,8 @@ using Mommie.Runtime.Wire;
 namespace Mommie.Replication.Protocols;
 
 /// <summary>
-/// Takes throwaway cores through an election, calls and a leadership transfer, in memory. A follower would otherwise JIT-compile
-/// the leader's code while calls wait for it, which takes longer than the transfer itself.
+/// Takes throwaway cores through an election, calls, a leadership transfer and a snapshot, in memory. A follower would otherwise
+/// JIT-compile the leader's code while calls wait for it, which takes longer than the transfer itself.
 /// </summary>
 internal sealed class LeaderWarmUp : INodeHost, IReplicatedState
 {
@@ -107,9 +107,12 @@ internal sealed class LeaderWarmUp : INodeHost, IReplicatedState
         foreach (var call in new[] { protocol.Read, protocol.Checkpoint, protocol.Transfer }.OfType<NodeCall>())
         {
             cores[leader].Call(call);
+            ticks++;
             Settle();
         }
 
+        cores[leader].SaveSnapshot();
+        client.SaveSnapshot();
         return leader;
     }
 

@@ -10,7 +10,7 @@ namespace Mommie.Replication.Replicas;
 /// <summary>A batch of queries that waits at a replica.</summary>
 /// <param name="Queries">The queries.</param>
 /// <param name="Barrier">The position from which they may run; null if they need a round of reads.</param>
-internal sealed record PendingRead(IReadOnlyList<Call> Queries, long? Barrier)
+internal sealed record PendingRead(List<Call> Queries, long? Barrier)
 {
     /// <summary>The answers, or why there are none. Whoever gives up completes it.</summary>
     public TaskCompletionSource<Answer> Answer { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -76,10 +76,10 @@ internal sealed class ReadQueue(ExtensionHost host, ServiceProtocol protocol, Re
         return true;
     }
 
-    private Answer Run(IReadOnlyList<Call> queries)
+    private Answer Run(List<Call> queries)
     {
         var answers = state.Query(queries);
-        var buffer = new ArrayBufferWriter<byte>(1 + answers.Sum(answer => answer.Size));
+        var buffer = new ArrayBufferWriter<byte>(1 + Answer.SizeOf(answers));
         Answer.WriteAll(buffer, answers);
         return Answer.Ok(buffer.WrittenMemory);
     }

@@ -108,7 +108,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     }
 
     /// <summary>Answers queries until the answers fill a message. It changes nothing.</summary>
-    public List<Answer> Query(IReadOnlyList<Call> queries)
+    public List<Answer> Query(List<Call> queries)
     {
         LoadOrigin();
         using var scope = machine.Enter();
@@ -139,11 +139,8 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         Sessions.Clock.HandOver(configuration);
     }
 
-    IReadOnlyList<Answer> ISessionApplication.Run(
-        bool isOperator,
-        IReadOnlyList<Call> calls,
-        Func<Call, Answer?> intercept
-    ) => RunChecked(isOperator, calls, call => intercept(call) ?? Execute(isOperator, knowsFormat2: true, call));
+    List<Answer> ISessionApplication.Run(bool isOperator, List<Call> calls, Func<Call, Answer?> intercept) =>
+        RunChecked(isOperator, calls, call => intercept(call) ?? Execute(isOperator, knowsFormat2: true, call));
 
     public void LoadOrigin()
     {
@@ -269,7 +266,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         };
     }
 
-    private List<Answer> RunChecked(bool isOperator, IReadOnlyList<Call> calls, Func<Call, Answer> execute)
+    private List<Answer> RunChecked(bool isOperator, List<Call> calls, Func<Call, Answer> execute)
     {
         using var scope = machine.Enter();
         var answers = RunCalls(calls, isOperator ? Checked : execute);
@@ -281,9 +278,9 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
                 : answer;
     }
 
-    private List<Answer> RunCalls(IReadOnlyList<Call> calls, Func<Call, Answer> execute)
+    private List<Answer> RunCalls(List<Call> calls, Func<Call, Answer> execute)
     {
-        var (answers, format) = (new List<Answer>(), Format);
+        var (answers, format) = (new List<Answer>(calls.Count), Format);
         for (var bytes = 0; answers.Count < calls.Count && bytes < AnswerBudget && format == Format; )
         {
             answers.Add(execute(calls[answers.Count]));

@@ -13,7 +13,7 @@ namespace Mommie.Replication.Sessions;
 /// <param name="Sequence">Rises within the session.</param>
 /// <param name="Since">A value that <see cref="SessionTable.Executed"/> had reached before this envelope was first sent.</param>
 /// <param name="Calls">The calls; their deadlines are in the service's time.</param>
-internal sealed record Envelope(string Caller, Guid Session, long Sequence, long Since, IReadOnlyList<Call> Calls)
+internal sealed record Envelope(string Caller, Guid Session, long Sequence, long Since, List<Call> Calls)
 {
     // The clock of the host that submits it, which is not signed.
     private const int ClockBytes = sizeof(long);
@@ -70,7 +70,7 @@ internal sealed record Envelope(string Caller, Guid Session, long Sequence, long
     /// <summary>The bytes, without clock and signature yet.</summary>
     public byte[] Encode()
     {
-        var buffer = new ArrayBufferWriter<byte>(256 + Calls.Sum(call => call.Size + sizeof(long)));
+        var buffer = new ArrayBufferWriter<byte>(256 + Call.SizeOf(Calls) + (Calls.Count * sizeof(long)));
         buffer.WriteInt64(0);
         buffer.WriteBlock(Encoding.UTF8.GetBytes(Caller));
         buffer.Write(Session.ToByteArray());
@@ -92,7 +92,7 @@ internal sealed record Envelope(string Caller, Guid Session, long Sequence, long
 /// <param name="Executed">The value of <see cref="SessionTable.Executed"/>.</param>
 /// <param name="Time">The service's time.</param>
 /// <param name="Answers">One for each call.</param>
-internal sealed record Receipt(long Executed, long Time, IReadOnlyList<Answer> Answers)
+internal sealed record Receipt(long Executed, long Time, List<Answer> Answers)
 {
     public static Receipt Decode(ReadOnlyMemory<byte> bytes)
     {
@@ -102,7 +102,7 @@ internal sealed record Receipt(long Executed, long Time, IReadOnlyList<Answer> A
 
     public ReadOnlyMemory<byte> Encode()
     {
-        var buffer = new ArrayBufferWriter<byte>((2 * sizeof(long)) + Answers.Sum(answer => answer.Size));
+        var buffer = new ArrayBufferWriter<byte>((2 * sizeof(long)) + Answer.SizeOf(Answers));
         buffer.WriteInt64(Executed);
         buffer.WriteInt64(Time);
         Answer.WriteAll(buffer, Answers);

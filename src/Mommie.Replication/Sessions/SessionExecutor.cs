@@ -15,7 +15,7 @@ internal interface ISessionApplication : IPortableState
     long Position { get; }
 
     /// <summary>Executes calls until their answers fill a message. <paramref name="intercept"/> may answer a call instead.</summary>
-    IReadOnlyList<Answer> Run(bool isOperator, IReadOnlyList<Call> calls, Func<Call, Answer?> intercept);
+    List<Answer> Run(bool isOperator, List<Call> calls, Func<Call, Answer?> intercept);
 }
 
 /// <summary>

@@ -70,7 +70,7 @@ internal sealed class SessionTable
     }
 
     /// <summary>Executes an authenticated envelope at most once. One without calls only asks for a receipt.</summary>
-    public Answer Execute(Envelope envelope, Func<IReadOnlyList<Answer>> run)
+    public Answer Execute(Envelope envelope, Func<List<Answer>> run)
     {
         if (envelope.Calls.Count == 0)
         {

@@ -25,5 +25,5 @@ internal static class DirectReplica
 
     /// <summary>Executes a batch of a client of the first release.</summary>
     public static IReadOnlyList<CallAnswer> Execute(ReplicatedState replica, string client, params Call[] calls) =>
-        AnswerBatch.Decode(replica.Execute(client, new CallBatch(0, default, calls).Encode())).Answers;
+        AnswerBatch.Decode(replica.Execute(client, new CallBatch(0, default, [.. calls]).Encode())).Answers;
 }
