@@ -18,6 +18,9 @@ internal sealed class Delivery(Envelope envelope, int host, Func<bool> isAbandon
     /// <summary>The index of the host to try first; afterwards, of the one that answered.</summary>
     public int Host { get; set; } = host;
 
+    /// <summary>On <see cref="Environment.TickCount64"/>.</summary>
+    public long Created { get; } = Environment.TickCount64;
+
     public bool WasSent { get; private set; }
 
     /// <summary>The envelope, signed unless the epoch trusts its hosts to authenticate the caller.</summary>

@@ -19,6 +19,9 @@ internal sealed class SessionClient : IDisposable
     // After a longer pause, an empty envelope first fetches a recent Envelope.Since.
     private const long FreshMilliseconds = 5000;
 
+    // A service's clock that lags by more is advanced before a session uses it.
+    private const long MaxLagMilliseconds = SessionTable.IdleMilliseconds / 2;
+
     private static readonly TimeSpan LanePause = TimeSpan.FromMilliseconds(20);
 
     private readonly LaneSet? lanes;
@@ -156,7 +159,7 @@ internal sealed class SessionClient : IDisposable
     {
         if (Environment.TickCount64 - Latest().At > FreshMilliseconds)
         {
-            var (refresh, _) = await DeliverAsync(session, [], isAbandoned).ConfigureAwait(false);
+            var refresh = await RefreshAsync(session, isAbandoned).ConfigureAwait(false);
             if (refresh?.Status != AnswerStatus.Ok)
             {
                 return refresh is null ? new(default, []) : ForAll(batch, AnswerStatus.Denied);
@@ -167,12 +170,14 @@ internal sealed class SessionClient : IDisposable
         var calls = batch.Calls.ConvertAll(call =>
             call.Deadline == long.MaxValue ? call : call with { Deadline = call.Deadline + offset }
         );
-        var (answer, wasSent) = await DeliverAsync(session, calls, isAbandoned).ConfigureAwait(false);
+        var delivery = NewDelivery(session, calls, session.Choice.First, isAbandoned);
+        var answer = await DeliverAsync(delivery).ConfigureAwait(false);
+        Note(session, delivery, answer);
         return answer switch
         {
             null => new(default, []),
             { Status: AnswerStatus.Ok, Payload: var receipt } => new(default, Receipt.Decode(receipt).Answers),
-            { Status: AnswerStatus.Denied } when !wasSent => ForAll(batch, AnswerStatus.Denied),
+            { Status: AnswerStatus.Denied } when !delivery.WasSent => ForAll(batch, AnswerStatus.Denied),
             _ => ForAll(batch, AnswerStatus.Expired),
         };
     }
@@ -200,17 +205,34 @@ internal sealed class SessionClient : IDisposable
         }
     }
 
-    private async Task<(Answer? Answer, bool WasSent)> DeliverAsync(
-        Session session,
-        List<Call> calls,
-        Func<bool> isAbandoned
-    )
+    // An idle service's clock stands still until t + 1 correct hosts have stamped an envelope. Its jump would then evict the
+    // sessions that were used meanwhile, and fail their calls.
+    private async Task<Answer?> RefreshAsync(Session session, Func<bool> isAbandoned)
     {
-        var envelope = new Envelope(credential.Name, session.Id, ++session.Sequence, Latest().Executed, calls);
-        var delivery = new Delivery(envelope, session.Choice.First, isAbandoned);
-        var created = Environment.TickCount64;
+        for (var (host, spare) = (session.Choice.First, 2 * chain.Head.Configuration.MaxByzantine); ; spare--)
+        {
+            var delivery = NewDelivery(session, [], host, isAbandoned);
+            var answer = await DeliverAsync(delivery).ConfigureAwait(false);
+            var isStale =
+                answer is { Status: AnswerStatus.Ok, Payload: var receipt }
+                && ServiceClock.Local - Receipt.Decode(receipt).Time > MaxLagMilliseconds;
+            if (!isStale || spare == 0)
+            {
+                Note(session, delivery, answer);
+                return answer;
+            }
+
+            host = delivery.Host + 1;
+        }
+    }
+
+    private Delivery NewDelivery(Session session, List<Call> calls, int host, Func<bool> isAbandoned) =>
+        new(new(credential.Name, session.Id, ++session.Sequence, Latest().Executed, calls), host, isAbandoned);
+
+    private async Task<Answer?> DeliverAsync(Delivery delivery)
+    {
         Answer? answer = null;
-        while (answer is null && !isAbandoned())
+        while (answer is null && !delivery.IsAbandoned())
         {
             ObjectDisposedException.ThrowIf(isDisposed, this);
             var current = route;
@@ -221,6 +243,11 @@ internal sealed class SessionClient : IDisposable
             ).ConfigureAwait(false);
         }
 
+        return answer;
+    }
+
+    private void Note(Session session, Delivery delivery, Answer? answer)
+    {
         if (answer is { Status: AnswerStatus.Ok, Payload: var payload })
         {
             var cursor = new ByteCursor(payload);
@@ -230,14 +257,13 @@ internal sealed class SessionClient : IDisposable
                 latest = (
                     Math.Max(latest.Executed, executed),
                     Math.Max(0, time - ServiceClock.Local),
-                    Math.Max(latest.At, created)
+                    Math.Max(latest.At, delivery.Created)
                 );
             }
         }
 
         WarmUp.Start(chain.Head);
         session.Choice.Answered(delivery.Host);
-        return (answer, delivery.WasSent);
     }
 
     // The protocol itself vouches for what a lane is answered.

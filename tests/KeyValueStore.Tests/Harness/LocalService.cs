@@ -65,6 +65,9 @@ internal sealed class LocalService(string keys, IReadOnlyList<string>? replicas 
 
     public Leadership LeadershipOf(string name) => hosts[name].Services.GetRequiredService<Leadership>();
 
+    public ReplicaHost HostOf(string name) =>
+        hosts[name].Services.GetServices<IHostedService>().OfType<ReplicaHost>().Single();
+
     public NodeHost NodeOf(string name) => hosts[name].Services.GetRequiredService<NodeHost>();
 
     /// <summary>Waits until a running replica names a leader that runs too.</summary>
@@ -84,12 +87,9 @@ internal sealed class LocalService(string keys, IReadOnlyList<string>? replicas 
     /// <summary>Stops a replica as a kill would: it hands nothing over, and loses what it has not flushed.</summary>
     public async Task KillAsync(string name)
     {
-        foreach (var host in hosts[name].Services.GetServices<IHostedService>().OfType<ReplicaHost>())
-        {
-            host.Current!.Node.SkipFinalSnapshot();
-            await host.Current.Node.Completion;
-        }
-
+        var node = HostOf(name).Current!.Node;
+        node.SkipFinalSnapshot();
+        await node.Completion;
         await StopAsync(name);
     }
 
@@ -144,10 +144,7 @@ internal sealed class LocalService(string keys, IReadOnlyList<string>? replicas 
     /// <summary>Waits until every running replica has erased its earlier epochs.</summary>
     public async Task RetiredAsync()
     {
-        var running = hosts
-            .Values.SelectMany(host => host.Services.GetServices<IHostedService>())
-            .OfType<ReplicaHost>()
-            .ToList();
+        var running = hosts.Keys.Select(HostOf).ToList();
         for (
             var waits = 0;
             !running.TrueForAll(host => host.Slots is [{ Proposal: { } only }] && only.Epoch.Number == host.Number);

@@ -1,3 +1,4 @@
+using Mommie.Replication;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Sessions;
 using Xunit;
@@ -48,6 +49,30 @@ public sealed class SessionTests
         epoch.Order(Call.Of(CallKind.Tick, 1001), "lane2");
         Assert.Equal("Late", epoch.Call(call));
         Assert.Equal("1", epoch.Call(Command("get")));
+    }
+
+    // Otherwise the next tick would end a session that has only just begun.
+    [Fact]
+    public async Task The_clock_of_an_idle_PBFT_service_is_set_before_the_first_call()
+    {
+        using var scratch = new Scratch();
+        await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Pbft);
+        await service.StartAsync<TestMachine>();
+        await using var client = service.Connect();
+        foreach (var replica in service.Replicas.Select(name => service.HostOf(name).Current!))
+        {
+            // No host ticks by itself, and each is ready, so that the caller has no other reason to use a second one.
+            replica.View.Answers.Added = null;
+            await replica.OrderAsync(new(CallKind.Session, Count(Guid.NewGuid(), 1).Payload), replica.Stopping);
+        }
+
+        var overdue = Command("count") with { Deadline = Environment.TickCount64 - SessionTable.IdleMilliseconds };
+        var answer = await client.Connection.Sessions!.Batcher.SubmitAsync(
+            overdue,
+            TimeSpan.FromSeconds(90),
+            TestContext.Current.CancellationToken
+        );
+        Assert.Equal(AnswerStatus.Late, answer.Status);
     }
 
     [Fact]
