@@ -36,13 +36,7 @@ let private replays what (program: Program) (r: ModelResult) =
 
 /// Whether the state space was small enough to compare; temporal properties are left to other tests.
 let private agree what reductions most (program: Program) (model: Model) : bool =
-    let model =
-        { model with
-            Check =
-                model.Check
-                |> List.filter (fun name -> program.Properties |> List.exists (fun p -> p.Name = name && p.IsInvariant))
-        }
-
+    let model = EngineAgreement.invariantsOnly program model
     let check options = Checker.check options program model
 
     let all =

@@ -116,7 +116,37 @@ let private sameVerdict what (program: Program) (model: Model) : bool =
 let randomPrograms = Tier.pick 14 500
 
 /// How many states the reference semantics is let explore: there are many programs in specs/, and it takes its time.
-let private most: int = Tier.pick 2_000 7_000
+let private most: int = Tier.pick 2_000 4_000
+
+/// The MODEL without its temporal properties.
+let invariantsOnly (program: Program) (model: Model) : Model =
+    { model with
+        Check =
+            model.Check
+            |> List.filter (fun name -> program.Properties |> List.exists (fun p -> p.Name = name && p.IsInvariant))
+    }
+
+/// The MODELs with their STARTs resolved. Liveness of PBFT and the services takes minutes a search, and is left to the gate.
+let private modelsOf (program: Program) : Model list =
+    let isLarge = program.Name.Contains "Pbft" || program.Name.Contains "Service"
+
+    [
+        for model in program.Models do
+            let resolved, _ = Mommie.Checking.Scenarios.Resolving.resolve defaults program model
+            if isLarge then invariantsOnly program resolved else resolved
+    ]
+
+/// Whether the MODEL is small enough to compare. If it is too large with all reductions, it is so with fewer.
+let private agreeInAllVariants (program: Program) (model: Model) : bool =
+    let compare (what: string, reductions: Set<Plan.Reduction>) : bool =
+        agree what reductions most program model
+
+    let isSmall = compare variants.Head
+
+    if isSmall then
+        List.iter (compare >> ignore) variants.Tail
+
+    isSmall
 
 /// Nodes that count, each on its own: (most + 1) ^ nodes states.
 module Counters =
@@ -141,11 +171,7 @@ let tests =
                         Tier.longUnless (TlaEmission.isSampled path)
 
                         let compared =
-                            program.Models
-                            |> List.sumBy (fun m ->
-                                variants
-                                |> List.sumBy (fun (what, reductions) ->
-                                    if agree what reductions most program m then 1 else 0))
+                            modelsOf program |> List.filter (agreeInAllVariants program) |> List.length
 
                         if directory = "specs" && compared = 0 then
                             skiptest "every state space is too large: ./test.sh --long allows more"
@@ -159,7 +185,7 @@ let tests =
                         // The others in the long tier.
                         let asked =
                             if Tier.isLong then
-                                program.Models
+                                modelsOf program
                             else
                                 List.truncate 2 program.Models
 

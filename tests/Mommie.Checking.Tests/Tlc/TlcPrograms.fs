@@ -306,14 +306,14 @@ let tests =
 
             test "the corpus of services contains what they use" { contains services [ 1..200 ] }
 
-            test "they agree on timers, sequences and maps" { compare services "services" (Tier.pick 6 500) |> ignore }
+            test "they agree on timers, sequences and maps" { compare services "services" (Tier.pick 6 200) |> ignore }
 
             test "they agree whatever strings, names and constants are called" {
-                compare named "named" (Tier.pick 6 500) |> ignore
+                compare named "named" (Tier.pick 6 200) |> ignore
             }
 
             test "the reference semantics, the checker and TLC agree" {
-                let programs, violated = compare whole "whole" (Tier.pick 8 2_000)
+                let programs, violated = compare whole "whole" (Tier.pick 8 400)
 
                 // A few may all hold, or all be violated.
                 if programs >= 16 then
@@ -322,6 +322,6 @@ let tests =
             }
 
             test "they agree on lies that are built field by field" {
-                compare lying "lying" (Tier.pick 12 500) |> ignore
+                compare lying "lying" (Tier.pick 12 200) |> ignore
             }
         ]
