@@ -56,7 +56,9 @@ let private canHappen (w: Oracle.World) (tokens: Oracle.Tokens.Tokens) (o: Oblig
             bySite (fun s ->
                 w.Pairs s names[1]
                 |> List.filter (fun (_, a) -> a = someone names[0])
-                |> List.exists (Oracle.Forgery.convincedOfForged w tokens liars s names[1])))
+                |> List.exists (Oracle.Forgery.convincedOfForged w tokens liars s names[1])
+                || List.contains (someone names[0]) (w.Auditors s names[1])
+                   && Oracle.Forgery.convincedViaAnyVerifier w tokens liars s names[1] (someone names[0])))
     | "AUDIT-TRANSFER" ->
         match
             told @"^(\S+) publishes",

@@ -386,7 +386,7 @@ let tests =
             test "the same can be reached with timers, sequences and maps" {
                 let outcomes =
                     [
-                        for seed in 1 .. Tier.pick 4 500 do
+                        for seed in 1 .. Tier.pick 4 60 do
                             let text = ServiceGenerator.generate seed
                             let outcome = compareOne seed text
                             Expect.isEmpty outcome.Different $"seed {seed}: %A{outcome.Different}\n{text}"

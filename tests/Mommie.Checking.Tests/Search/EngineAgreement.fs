@@ -133,7 +133,11 @@ let private modelsOf (program: Program) : Model list =
     [
         for model in program.Models do
             let resolved, _ = Mommie.Checking.Scenarios.Resolving.resolve defaults program model
-            if isLarge then invariantsOnly program resolved else resolved
+
+            if isLarge then
+                invariantsOnly program resolved
+            else
+                resolved
     ]
 
 /// Whether the MODEL is small enough to compare. If it is too large with all reductions, it is so with fewer.
