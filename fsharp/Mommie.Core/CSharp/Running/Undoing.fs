@@ -27,6 +27,8 @@ type private Known =
         Offered: Set<string>
         /// names of sets, and of maps, that are not empty
         Filled: Set<string>
+        /// For each map that a pattern binds, the name of the quorum that is its domain.
+        Domains: Map<string, string>
     }
 
 type private Finder(program: Program, node: Node) =
@@ -145,10 +147,20 @@ type private Finder(program: Program, node: Node) =
             | ThePrincipal _
             | OneOf _
             | AllOf _ -> known
-            | AtLeast _
-            | ExactlyMany _ ->
+            | AtLeast(None, _, _) ->
                 { known with
                     Filled = Set.union known.Filled names
+                }
+            | AtLeast(Some quorum, _, _)
+            | ExactlyMany(quorum, _, _) ->
+                let addMap (domains: Map<string, string>) (field: FieldConstraint) : Map<string, string> =
+                    match field with
+                    | MultivalentBind map -> domains.Add(map.Name, quorum.Name)
+                    | _ -> domains
+
+                { known with
+                    Filled = Set.union known.Filled names
+                    Domains = List.fold addMap known.Domains p.Fields
                 }
 
         p.Where |> List.fold (fun known e -> assume true e known) known
@@ -276,7 +288,9 @@ type private Finder(program: Program, node: Node) =
         | ErrorKind.DivisionByZero -> unless (isNotZero known (operand 1)) $"{text (operand 1)} may be 0"
         | ErrorKind.MissingKey ->
             let m, k = operand 0, operand 1
-            unless (isKnown known BinaryOp.In (text k) (domain m) || hasEvery m k) $"{text m} may have no key {text k}"
+            let domains = domain m :: Option.toList (known.Domains.TryFind(text m))
+            let hasKey = domains |> List.exists (isKnown known BinaryOp.In (text k))
+            unless (hasKey || hasEvery m k) $"{text m} may have no key {text k}"
         | ErrorKind.DuplicateKey -> unless (hasDistinctKeys e) "two of its values may have one key"
         | ErrorKind.IndexOutOfRange ->
             let s = operand 0
@@ -359,6 +373,7 @@ type private Finder(program: Program, node: Node) =
                     |> Set.union known.Facts
                 Offered = names |> List.filter (snd >> isOffered known) |> List.map fst |> Set.ofList
                 Filled = names |> List.filter (snd >> isFilled known) |> List.map fst |> Set.ofList
+                Domains = Map.empty
             }
 
         missing inner f.Body |> List.truncate 1 |> List.map (fun (_, why) -> e, why)
@@ -479,6 +494,7 @@ type private Finder(program: Program, node: Node) =
                 Facts = Set.empty
                 Offered = Set.empty
                 Filled = Set.empty
+                Domains = Map.empty
             }
 
         let assumed =

@@ -49,6 +49,9 @@ public sealed class GeneratedCodeTests : IDisposable
         }
         """;
 
+    private const string Quorums =
+        "[q N >= 2, ME, NOONE] M {{ n == *ns; }} ANDWHEN [r N == 2, ME, NOONE] M {{ n == 0; }}";
+
     private readonly Scratch scratch = new();
 
     public void Dispose() => scratch.Dispose();
@@ -94,6 +97,8 @@ public sealed class GeneratedCodeTests : IDisposable
     [InlineData("V v <- f(m.n); n <- MAX(DOMAIN(seen));", "MAX(DOMAIN(seen)) may be undefined after f was called")]
     [InlineData("V v <- f(m.n); n <- last[p];", "")]
     [InlineData("FOREACH (i IN N) { n <- 8 / n; V v <- f(n); }", "8 / n may be undefined after f was called")]
+    [InlineData("FOREACH (i IN q) { V v <- f(ns[i]); }", "")]
+    [InlineData("FOREACH (i IN r) { V v <- f(ns[i]); }", "ns[i] may be undefined after f was called")]
     public void A_body_that_may_fail_after_a_call_is_warned_of(string body, string warning)
     {
         var text = $$"""
@@ -111,7 +116,7 @@ public sealed class GeneratedCodeTests : IDisposable
               VAR MAP<Int, V> seen <- MAP{};
               VAR MAP<T, Int> last <- MAP{ i: 0 | i IN N };
               VAR OPTION<V> kept <- NIL;
-              TRANSITION Take WHEN [p N == 1, ME, NOONE] M m
+              TRANSITION Take WHEN [p N == 1, ME, NOONE] M m ANDWHEN {{Quorums}}
               @@{
                 {{body.Replace("x <- seen[m.n]", "kept <- SOME(seen[m.n])")}}
               @@}
