@@ -22,6 +22,10 @@ public sealed class RegressionTests
             """,
         ["a quorum's own set in a KNOWN"] =
             "TRANSITION Go WHERE KNOWN [q P >= 1, ME, NOONE] Vote {{ n == COUNT(q); }} @@{ last <- 1; @@}",
+        ["sets of tuples in a comparison"] =
+            "TRANSITION Go WHERE { (x, last) | x IN {1} } == { (1, 0) } @@{ last <- 1; @@}",
+        ["maps of tuples in a comparison"] =
+            "TRANSITION Go WHERE MAP{ x: (x, last) | x IN {1} } != MAP{ y: (last, y) | y IN {1} } @@{ last <- 1; @@}",
         ["FOR over an empty literal"] = "TRANSITION Go FOR Peer p IN {} @@{ last <- 1; @@}",
         ["SUM of sequences and maps"] = """
             TRANSITION Go WHEN [P >= 2, ME, NOONE] Vote {{ n == *votes; }} WHERE SUM(votes) > SUM(MAP{}) + SUM(SEQ{})

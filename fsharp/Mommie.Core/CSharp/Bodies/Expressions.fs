@@ -47,6 +47,11 @@ let private elementOf t =
     | TMap(k, _) -> k
     | t -> t
 
+/// Collects a query. C# would infer names for a tuple's items, and `==` on collections whose names differ is ambiguous.
+let private collect (env: Env) (method: string) (types: Type list) (query: CsExpr) : CsExpr =
+    let explicit = if types |> List.exists _.IsTTuple then types else []
+    Invoke(Member(query, method), List.map env.Context.Type explicit, [])
+
 /// The type of a generator's source, in which an empty literal has the binder's type.
 let internal sourceType (g: Generator) : Type =
     match g.Source.Type with
@@ -227,7 +232,7 @@ let rec translate (env: Env) (wanted: Type) (e: Expr) : CsExpr =
     | SeqLiteral items -> generic "ValueSeq" [ elementOf own ] "Of" (items |> List.map (translate env (elementOf own)))
     | SetComprehension(result, qs) ->
         let clauses, inner = qualifiers env qs
-        call (Query(clauses, translate inner (elementOf own) result)) "ToValueSet" []
+        collect env "ToValueSet" [ elementOf own ] (Query(clauses, translate inner (elementOf own) result))
     | MapLiteral [] -> empty ()
     | MapLiteral entries ->
         let k, v =
@@ -248,7 +253,12 @@ let rec translate (env: Env) (wanted: Type) (e: Expr) : CsExpr =
             | t -> t, t
 
         let clauses, inner = qualifiers env qs
-        call (Query(clauses, TupleValue [ translate inner k key; translate inner v value ])) "ToValueMap" []
+
+        collect
+            env
+            "ToValueMap"
+            [ k; v ]
+            (Query(clauses, TupleValue [ translate inner k key; translate inner v value ]))
     | Known p -> known env p
     | Published p ->
         match env.Judge with
