@@ -228,7 +228,7 @@ let emit (program: Program) (models: string list) (sourceFile: string) : Result<
                         group
                         |> List.exists (fun (plan, _) -> plan.Invariants |> List.exists (fun i -> i.Name = p.Name)))
 
-                let text = Modules.build e invariants name |> Printer.print
+                let text = lazy (Modules.build e invariants name |> Printer.print)
 
                 let models =
                     group
@@ -236,7 +236,7 @@ let emit (program: Program) (models: string list) (sourceFile: string) : Result<
 
                 models
                 |> List.filter (fun (_, m, _) -> isWanted m)
-                |> List.map (fun model -> modelOf e name text model (Plan.make Plan.allReductions program)))
+                |> List.map (fun model -> modelOf e name text.Value model (Plan.make Plan.allReductions program)))
 
         // A temporal property has a machine, and so a module, of its own.
         let forProperties =
@@ -267,11 +267,11 @@ let emit (program: Program) (models: string list) (sourceFile: string) : Result<
                     let e = emission first name
 
                     try
-                        let text = Modules.build e [] name |> Printer.print
+                        let text = lazy (Modules.build e [] name |> Printer.print)
 
                         models
                         |> List.map (fun model ->
-                            modelOf e name text model (fun m -> Plan.live Plan.allReductions program m p)),
+                            modelOf e name text.Value model (fun m -> Plan.live Plan.allReductions program m p)),
                         []
                     with Formula.Unsayable(span, why) ->
                         [],

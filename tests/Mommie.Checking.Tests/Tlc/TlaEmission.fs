@@ -40,6 +40,10 @@ let private emitted (path: string) program =
     | Ok e -> e
     | Error ds -> failtestf "%s: %A" path ds
 
+/// Every MODEL of a file, emitted once for all tests.
+let private emittedFile: string -> Emit.Emitted =
+    Fixture.memoize (fun (path: string) -> emitted path (Programs.typed (File.ReadAllText path)))
+
 let private codes (ds: Diagnostic list) = ds |> List.map _.Code |> List.distinct
 
 let private counting (declarations: string) (where: string) (model: string) =
@@ -103,13 +107,13 @@ let tests =
         "emission of TLA+"
         [
             test "the modules in specs are those that the programs give" {
-                for path, program in programsIn "specs" do
+                for path, _ in programsIn "specs" do
                     let directory =
                         match Path.GetDirectoryName path with
                         | null -> root
                         | directory -> directory
 
-                    for name, text in (emitted path program).Files do
+                    for name, text in (emittedFile path).Files do
                         let file = Path.Combine(directory, "tla", name)
 
                         if Tier.isUpdating then
@@ -140,7 +144,7 @@ let tests =
                 let found =
                     programsIn "tests/cases/semantics" @ programsIn "specs"
                     |> Seq.collect (fun (path, program) ->
-                        emitted path program |> ignore
+                        emittedFile path |> ignore
 
                         parts (box program)
                         |> Seq.collect (fun part ->
@@ -274,7 +278,7 @@ let tests =
 
             test "the module of a program does not depend on the MODELs asked for" {
                 for path, program in programsIn "specs" do
-                    let all = emitted path program
+                    let all = emittedFile path
 
                     for m in program.Models do
                         match
@@ -310,7 +314,7 @@ let tests =
 
             test "the plan that a module is made of is that of docs/semantics.md" {
                 for path, program in programsIn "specs" do
-                    for m in (emitted path program).Models |> List.filter _.Plan.Live.IsNone do
+                    for m in (emittedFile path).Models |> List.filter _.Plan.Live.IsNone do
                         let plan =
                             Plan.make
                                 Plan.allReductions
