@@ -186,15 +186,18 @@ let private attempt (report: Report) (oracles: Oracle list) (seed: int) : unit =
         | Ok None -> report.Programs.Add("too large", 1)
         | Error _ -> record report seed "the reference semantics" crash program
 
+/// A report of no programs.
+let empty () : Report =
+    {
+        Programs = Tally()
+        Comparisons = Tally()
+        Pairs = Tally()
+        Findings = ConcurrentQueue()
+    }
+
 /// Compares `count` programs, from the seed `first` on. Which ones does not depend on the number of workers.
 let run (oracles: Oracle list) (workers: int) (first: int) (count: int) : Report =
-    let report =
-        {
-            Programs = Tally()
-            Comparisons = Tally()
-            Pairs = Tally()
-            Findings = ConcurrentQueue()
-        }
+    let report = empty ()
 
     if count = 1 then
         say "%s" (Programs.generate first)
@@ -223,6 +226,26 @@ let topUp (oracles: Oracle list) (first: int) (least: int) (report: Report) : un
     for seed in first .. first + least * seedsPerMissingProgram - 1 do
         if Programs.goalsOf seed |> List.exists (fun pair -> report.Pairs[pair] < least) then
             attempt report oracles seed
+
+/// How many candidates `addFailing` tries for each program that it needs.
+let private candidatesPerFailure: int = 500
+
+/// Compares up to `count` programs that fail in this way. Consecutive seeds would give some kinds too seldom.
+let addFailing (oracles: Oracle list) (kind: ErrorKind) (count: int) (report: Report) : unit =
+    let fails (seed: int) : bool =
+        match Programs.typed (Programs.generate seed) |> Result.bind subjectOf with
+        | Ok(Some subject) ->
+            match subject.Space.Ending with
+            | Exploration.Ending.Failed failure -> failure.Cause = Some kind
+            | _ -> false
+        | _ -> false
+
+    seq { 1..10_000_000 }
+    |> Seq.filter (Programs.mayFailWith kind)
+    |> Seq.truncate (count * candidatesPerFailure)
+    |> Seq.filter fails
+    |> Seq.truncate count
+    |> Seq.iter (attempt report oracles)
 
 /// The legal pairs that were evaluated in fewer programs than this.
 let uncovered (least: int) (report: Report) : ((Construct * Position) * int) list =

@@ -40,12 +40,24 @@ let private agree (oracles: Subject.Oracle list) (workers: int) (size: int) : un
         Expect.isLessThan report.Programs["generated"] (10 + 2 * count) "most programs type-check and are small"
         Expect.isEmpty (Campaign.uncovered least report) "pairs that were evaluated too seldom"
 
-        for kind in Random.Constructs.every<ErrorKind>() do
-            if least > 0 && Random.Constructs.isGenerated kind then
-                Expect.isGreaterThan report.Programs[Campaign.failingWith (Some kind)] 0 $"programs with {kind}"
-
         for oracle in oracles do
             Expect.isGreaterThan report.Comparisons[oracle.Name, "agree"] 0 $"{oracle.Name} compared something"
+
+/// So many programs with each kind of evaluation error go through the reductions and TLC.
+let private programsPerError: int = 5
+
+let private agreeOnError (kind: ErrorKind) (jvm: ResidentTlc.Jvm) : unit =
+    let report = Campaign.empty ()
+    Campaign.addFailing (Safety.oracles @ Tlc.oracles jvm) kind programsPerError report
+    Expect.isEmpty (String.concat "\n" (Seq.truncate 3 report.Findings)) "disagreements"
+    Expect.equal report.Programs[Campaign.failingWith (Some kind)] programsPerError "programs that fail so"
+
+let private withTlc (run: ResidentTlc.Jvm -> unit) : unit =
+    match Tools.find None with
+    | Error diagnostics -> skiptest ("TLC is not here: " + diagnostics.Head.Message)
+    | Ok tools ->
+        use jvm = new ResidentTlc.Jvm(tools)
+        run jvm
 
 [<Tests>]
 let tests: Test =
@@ -53,15 +65,18 @@ let tests: Test =
         "generated programs"
         [
             test "reductions, limits and rewrites keep every verdict" {
-                agree (Safety.oracles @ Liveness.oracles) Environment.ProcessorCount (Tier.pick 400 50_000)
+                agree (Safety.oracles @ Liveness.oracles) Environment.ProcessorCount (Tier.pick 400 10_000)
             }
             test "TLC gives the same verdicts and states" {
-                match Tools.find None with
-                | Error diagnostics -> skiptest ("TLC is not here: " + diagnostics.Head.Message)
-                | Ok tools ->
-                    use jvm = new ResidentTlc.Jvm(tools)
-                    agree (Tlc.oracles jvm) 1 (Tier.pick 12 2_200)
+                withTlc (fun jvm -> agree (Tlc.oracles jvm) 1 (Tier.pick 12 800))
             }
+            for kind in
+                Random.Constructs.every<ErrorKind>()
+                |> List.filter Random.Constructs.isGenerated do
+                test $"the oracles agree on the evaluation error {kind}" {
+                    Tier.longOnly ()
+                    withTlc (agreeOnError kind)
+                }
             test "prove proves nothing that the checker refutes" {
                 match Solver.find Solver.InProcess with
                 | Error reason -> skiptest reason

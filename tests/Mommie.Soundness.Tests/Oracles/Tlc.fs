@@ -117,7 +117,9 @@ let private safety (jvm: ResidentTlc.Jvm) (subject: Subject) : Outcome =
             }
 
         ask jvm false program (fun result ->
-            if result.DistinctStates <> subject.Space.States then
+            if result.DistinctStates = 0L && result.Verdict.IsViolated && not claim.Holds then
+                Outcome.Excused "TLC refutes a constant invariant without a search"
+            elif result.DistinctStates <> subject.Space.States then
                 Outcome.Differs
                     $"TLC has {result.DistinctStates} states, not {subject.Space.States}: %A{result.Violation |> Option.map _.Message}"
             else

@@ -251,6 +251,13 @@ and private look (scope: Scope) (place: Position) (depth: int) (wish: Wish) : st
     let text, inner = pattern scope place depth wish
     (if place.IsKnown then "KNOWN " else "PUBLISHED ") + text, inner
 
+/// An operand that is sometimes `empty`. Few other expressions are, since an empty literal needs a type from its context.
+and private orEmpty (scope: Scope) (empty: string) (operand: string) : string =
+    if scope.Choices.Chance 50 then
+        $"(IF {leaf scope TBool} THEN {operand} ELSE {empty})"
+    else
+        operand
+
 /// Applies a partial operation to a collection, behind a test that it is defined unless the program risks the error.
 and private guarded
     (scope: Scope)
@@ -340,7 +347,7 @@ and private builtin (scope: Scope) (t: Type) (depth: int) (b: Builtin) : Product
                 else
                     $" UNION {{ {leaf scope t} }}"
 
-            apply [ any (TSet TInt) + nonEmpty ])
+            apply [ orEmpty scope "{}" (any (TSet TInt)) + nonEmpty ])
     | Builtin.Append, TSeq item -> Some(fun () -> apply [ any t; any item ])
     | Builtin.Concat, TSeq _ -> Some(fun () -> apply [ any t; any t ])
     | Builtin.Slice, TSeq _ -> Some(fun () -> apply [ any t; any TInt; any TInt ])
@@ -350,7 +357,8 @@ and private builtin (scope: Scope) (t: Type) (depth: int) (b: Builtin) : Product
     | Builtin.Some, TOption item -> Some(fun () -> apply [ any item ])
     | Builtin.Value, _ ->
         Some(fun () ->
-            guarded scope ErrorKind.ValueOfNil t (any (TOption t)) (fun o -> $"{o} != NIL") (fun o -> apply [ o ]))
+            let option = orEmpty scope "NIL" (any (TOption t))
+            guarded scope ErrorKind.ValueOfNil t option (fun o -> $"{o} != NIL") (fun o -> apply [ o ]))
     | Builtin.Get, _ ->
         Some(fun () ->
             let key = someType scope
@@ -439,7 +447,8 @@ and private produce (scope: Scope) (t: Type) (depth: int) (form: Form) : Product
                 $"{m}[{key}]"))
     | Form.SeqAt, _ ->
         Some(fun () ->
-            guarded scope ErrorKind.IndexOutOfRange t (any (TSeq t)) (fun s -> $"LEN({s}) > 0") (fun s -> $"{s}[0]"))
+            let sequence = orEmpty scope "SEQ{}" (any (TSeq t))
+            guarded scope ErrorKind.IndexOutOfRange t sequence (fun s -> $"LEN({s}) > 0") (fun s -> $"{s}[0]"))
     | Form.With, TRecord _ ->
         choices.TryPick(fieldsOf scope.Schema t)
         |> Option.map (fun (name, value) () -> $"({any t} WITH {{ {name} = {hinted scope value 0} }})")
@@ -566,7 +575,7 @@ and private issuerSlot (scope: Scope) (depth: int) (wish: Wish) (form: IssuerFor
     let size () : string =
         part scope wish Position.QuorumSize TInt (fun () ->
             if scope.Choices.Risks ErrorKind.EmptyQuorum then
-                $"({expr scope TInt depth} + 1)"
+                $"({expr scope TInt depth} + 0)"
             else
                 choices.Pick [ "1"; "LIMIT"; string (min 2 (roleOf scope.Schema "Alpha").Members.Length) ])
 
@@ -692,7 +701,13 @@ and pattern (scope: Scope) (place: Position) (depth: int) (wish: Wish) : string 
         Option.map fst wish.Part = Some position || choices.Chance percent
 
     let equality =
-        if isWhole && canBuild scope r.Result && wants Position.WholeRecord 5 then
+        if not (isWhole && canBuild scope r.Result) then
+            []
+        elif place.IsRetire && form.IsBoundAtLeast && choices.Risks ErrorKind.Misplaced then
+            [
+                $"(IF {fst issuers.Head} == {{}} THEN {leaf scope r.Result} ELSE {leaf scope r.Result});"
+            ]
+        elif wants Position.WholeRecord 5 then
             [
                 $"({part own wish Position.WholeRecord r.Result (fun () -> expr own r.Result depth)});"
             ]

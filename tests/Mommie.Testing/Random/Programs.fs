@@ -4,6 +4,7 @@ module Mommie.Testing.Random.Programs
 open System.Text.RegularExpressions
 open Mommie.Core
 open Mommie.Core.Text
+open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Testing.Random.Constructs
@@ -29,6 +30,25 @@ let goalsOf (seed: int) : (Construct * Position) list =
         for i in 0 .. goalsPerProgram - 1 ->
             goals[int ((int64 seed * int64 goalsPerProgram + int64 i) * 7919L % int64 goals.Length)]
     ]
+
+/// Whether the seed's program is among those most likely to fail in this way. It is not generated to find out.
+let mayFailWith (kind: ErrorKind) (seed: int) : bool =
+    let canFail (construct: Construct, position: Position) : bool =
+        let is (form: Form) : bool = construct = Construct.Expression form
+
+        match kind with
+        | ErrorKind.ValueOfNil -> is (Form.Builtin Builtin.Value)
+        | ErrorKind.EmptyExtremum -> is (Form.Builtin Builtin.Min) || is (Form.Builtin Builtin.Max)
+        | ErrorKind.IndexOutOfRange -> is Form.SeqAt
+        | ErrorKind.MissingKey -> is Form.MapAt
+        | ErrorKind.DuplicateKey -> is Form.MapLiteral || is Form.MapComprehension
+        | ErrorKind.Overflow -> is (Form.Binary BinaryOp.Multiply)
+        | ErrorKind.RangeTooLarge -> is (Form.Binary BinaryOp.Range)
+        | ErrorKind.DivisionByZero -> is (Form.Binary BinaryOp.Divide)
+        | ErrorKind.Misplaced -> position.IsRetire && construct = Construct.Issuer IssuerForm.BoundAtLeast
+        | _ -> true
+
+    List.exists canFail (goalsOf seed) && (Choices seed).MayRisk kind
 
 let private outerPositions: Position list =
     every<Position>()

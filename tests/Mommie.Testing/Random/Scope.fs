@@ -79,6 +79,9 @@ type Choices(seed: int) =
     member _.Risks(kind: ErrorKind) : bool =
         risks.Contains kind && random.Next 100 < 60
 
+    /// Whether `Risks` is ever true for this kind.
+    member _.MayRisk(kind: ErrorKind) : bool = risks.Contains kind
+
     /// Whether an ASSERT may fail.
     member val Asserts: bool = random.Next 10 = 0
 
