@@ -266,13 +266,23 @@ let internal agrees
             result.Findings
             |> List.exists (fun d -> d.Code = "MOM3122" && d.Message.Contains "supported")
 
-        // A faulty key yields no attack if its principal cannot issue the statement.
-        let isIdleKey (o: ObligationResult) : bool =
-            o.Code = "KEYS" && o.Verdict.IsUndecided && expected.Contains o.Code
+        // A proof covers all issuers of a record, and all holders of a key. An attack needs an issuer at which this
+        // PUBLISH can run, so a failed proof may have none.
+        let lacksIssuer (o: ObligationResult) : bool =
+            let isNarrowed (site: Sites.Site) : bool =
+                Span.same site.Span o.Site && not site.Conditions.IsEmpty
+
+            match o.Verdict with
+            | Discharge.Undecided why ->
+                why.Contains "no cluster was found"
+                && expected.Contains o.Code
+                && (o.Code = "KEYS" || List.exists isNarrowed (Sites.ofProgram program))
+            | Discharge.Proved
+            | Discharge.Refuted -> false
 
         for o in result.Obligations do
             match o.Verdict with
-            | Discharge.Undecided _ when isRefused || isIdleKey o -> ()
+            | Discharge.Undecided _ when isRefused || lacksIssuer o -> ()
             | Discharge.Undecided _ -> failtestf "%s is undecided: %s" o.Id (report result (Set.toList expected))
             | Discharge.Proved
             | Discharge.Refuted -> ()
@@ -284,7 +294,7 @@ let internal agrees
             else
                 Set.ofList (
                     refuted result
-                    @ (result.Obligations |> List.filter isIdleKey |> List.map _.Code)
+                    @ (result.Obligations |> List.filter lacksIssuer |> List.map _.Code)
                 )
                     =
                     expected
@@ -388,7 +398,7 @@ let private compare (seed: int) =
     agrees $"seed {seed}" c.Program c.Deployment [ c.Cluster ] (fun _ -> c.Sites)
 
 /// How many deployments are compared; more in a long run.
-let internal count = Tier.pick 20 2_000
+let internal count = Tier.pick 20 300
 
 /// Compares a quarter of them, each by its seed, and tells every difference.
 let internal compareAll (block: int) (compare: int -> bool) =

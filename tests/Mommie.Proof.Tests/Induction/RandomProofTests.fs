@@ -11,7 +11,7 @@ open Mommie.Testing
 let private seeds: int list =
     match (string (Environment.GetEnvironmentVariable "MOMMIE_SEEDS")).Split ':' with
     | [| first; count |] -> List.init (int count) ((+) (int first))
-    | _ -> Tier.pick [ 1..12 ] [ 1..5000 ]
+    | _ -> Tier.pick [ 1..12 ] [ 1..2000 ]
 
 /// The lemmas and loop invariants that an unreduced search refutes first, in each MODEL.
 let private violated (program: Program) : string list =

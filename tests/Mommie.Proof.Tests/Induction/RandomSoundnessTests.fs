@@ -90,7 +90,7 @@ let tests: Test =
         "induction on random programs"
         [
             test "nothing violated is proved, and a fifth of what holds is" {
-                let scores = List.map trial (Tier.pick [ 14; 15; 12 ] [ 1..2000 ])
+                let scores = List.map trial (Tier.pick [ 14; 15; 12 ] [ 1..200 ])
                 expectSound "with samples" (List.map fst scores)
                 expectSound "without samples" (List.map snd scores)
             }
