@@ -323,6 +323,8 @@ let tests =
                                             3_000
                                             program
                                             model
+                                        // The services are compared too, but have little to defer.
+                                        |> Option.filter (fun _ -> not (program.Name.Contains "Service"))
                                         |> Option.toList
                     ]
 

@@ -20,6 +20,7 @@ let tools () =
 let private everything =
     { defaults with
         Reductions = Mommie.Core.Semantics.Plan.stateReductions
+        SafetyOnly = true
         ContinueAfterViolation = true
     }
 

@@ -359,6 +359,7 @@ let tests =
                         Tlc.check
                             { kept with
                                 Recover = true
+                                Java = Invocation.defaults.Java
                                 Cancel = Threading.CancellationToken.None
                             }
                             tools
