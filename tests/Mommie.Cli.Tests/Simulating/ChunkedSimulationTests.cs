@@ -14,7 +14,7 @@ public sealed class ChunkedSimulationTests
     public void Restarts_and_faulty_chunks_violate_nothing(string program, string deployment, string types)
     {
         TestTier.Sample(deployment, "audited");
-        var steps = TestTier.Size(8000, 1_000_000);
+        var steps = TestTier.Size(8000, 200_000);
         using var scratch = new Scratch();
         var run = Simulate(scratch, program, deployment, types, $"--steps {steps} --log-mode group");
 

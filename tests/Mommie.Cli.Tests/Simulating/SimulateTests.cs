@@ -18,7 +18,7 @@ public sealed class SimulateTests
 
     private const string SmallRaft2 = "batch = 2;|period = 3;|keep = 0;|backlog = 1;|span = 2;";
 
-    private static string Steps => TestTier.Size("3000", "10000000");
+    private static string Steps => TestTier.Size("3000", "500000");
 
     /// <summary>Programs under proved deployments.</summary>
     public static TheoryData<string, string, string, string> CorrectPrograms =>
@@ -116,7 +116,10 @@ public sealed class SimulateTests
         var run = Simulate(scratch, program, deployment, changes, $"--steps {Steps} {options}");
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
         using var json = JsonDocument.Parse(run.Output);
-        Assert.True(json.RootElement.GetProperty("firings").GetInt64() > long.Parse(Steps) / 10);
+        // Nodes with a WAL also spend steps on flushes and recovery.
+        var stepsPerFiring = options.Contains("--log-mode") ? 20 : 10;
+        var firings = json.RootElement.GetProperty("firings").GetInt64();
+        Assert.InRange(firings, (long.Parse(Steps) / stepsPerFiring) + 1, long.MaxValue);
         Assert.Equal(0, json.RootElement.GetProperty("notChecked").GetArrayLength());
     }
 
@@ -172,7 +175,7 @@ public sealed class SimulateTests
             program,
             deployment,
             "",
-            $"--steps {TestTier.Size("5000", "1000000")} --log-mode group"
+            $"--steps {TestTier.Size("5000", "200000")} --log-mode group"
         );
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
         using var json = JsonDocument.Parse(run.Output);

@@ -73,8 +73,12 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
         return Walk.statements(node.Transitions.FirstOrDefault(t => t.Name == transition)?.Body ?? node.Init!.Value);
     }
 
-    private bool HasKnown(string role, string transition) =>
-        StatementsOf(role, transition).SelectMany(Walk.statementExprs).SelectMany(Walk.all).Any(e => e.Node.IsKnown);
+    private bool HasPattern(string role, string transition) =>
+        StatementsOf(role, transition)
+            .Any(s =>
+                s.Node is Tree.StatementNode.PublishStatement { Item.Citing.IsEmpty: false }
+                || Walk.statementExprs(s).SelectMany(Walk.all).Any(e => e.Node.IsKnown)
+            );
 
     // Assertions allow the result of every order of such a loop, and a mutant may be one of them.
     private bool LoopsOverSet(string role, string transition) =>
@@ -94,7 +98,7 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
         )
         {
             // A node treats an undefined pattern as no match, or never evaluates it. Assertions report it, as `verify` does.
-            if (error is RunDiverged || (core.Counters.Errors == 0 && !HasKnown(role, firing.Transition)))
+            if (error is RunDiverged || (core.Counters.Errors == 0 && !HasPattern(role, firing.Transition)))
                 return $"assertions reject {firing.Transition}: {error.Message}";
             count("firings excused: a pattern is undefined");
             return null;

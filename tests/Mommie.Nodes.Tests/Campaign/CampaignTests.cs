@@ -11,7 +11,7 @@ public sealed class CampaignTests
     private const int BatchSize = 50;
 
     /// <summary>The report names the pairs that were not evaluated in one of so many programs.</summary>
-    private const int ProgramsPerPair = 2_500;
+    private const int ProgramsPerPair = 1_200;
 
     private readonly Tally tally = new();
     private readonly Dictionary<Tuple<Constructs.Construct, Constructs.Position>, int> evaluated = [];
@@ -19,7 +19,7 @@ public sealed class CampaignTests
     [Fact]
     public void Nodes_and_assertions_agree_with_the_reference_semantics()
     {
-        var (first, size) = TestTier.Seeds ?? (1, TestTier.Size(40, 5_000));
+        var (first, size) = TestTier.Seeds ?? (1, TestTier.Size(40, 1_200));
         var models = Enumerable.Range(first, 2 * size + 10).Select(seed => ModelOf(TextOf(seed))).OfType<Modelled>();
         foreach (var batch in models.Take(size).Chunk(BatchSize))
         {

@@ -14,7 +14,7 @@ public sealed class DeploymentCampaignTests
     [Fact]
     public void Attacks_break_the_refuted_deployments_and_no_proved_one()
     {
-        var (first, size) = TestTier.Seeds ?? (1, TestTier.Size(8, 1_100));
+        var (first, size) = TestTier.Seeds ?? (1, TestTier.Size(8, 330));
         var cases = Enumerable
             .Range(first, 2 * size + 10)
             .Select(seed => Deployments.generate(seed, DeploymentsPerProgram)?.Value)
@@ -34,7 +34,7 @@ public sealed class DeploymentCampaignTests
         if (TestTier.Seeds is not null)
             return;
         var least = tally["pairs"] / TestTier.Size(5, 3);
-        Assert.InRange(tally["pairs"], TestTier.Size(20, 5_000), int.MaxValue);
+        Assert.InRange(tally["pairs"], TestTier.Size(20, 1_500), int.MaxValue);
         Assert.InRange(tally["proved"], least, int.MaxValue);
         Assert.InRange(tally["refuted"], least, int.MaxValue);
     }

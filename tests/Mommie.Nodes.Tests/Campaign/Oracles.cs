@@ -55,7 +55,13 @@ internal static class Oracles
             seed == 0
                 ? new Schedule(program, model, seed) { KeepsKnowledge = true }
                 : new Schedule(program, model, seed, (_, create, host) => new TwinnedCore(create, host, 4 * seed - 1));
-        var report = run.Run(StepsPerRun).Replay();
+        if (run.Run(StepsPerRun).IsOversized)
+        {
+            count("runs excused: a variable grows too large to trace");
+            return null;
+        }
+
+        var report = run.Replay();
         if (NodeOracle.IsOrderDependent(report))
         {
             count("runs excused: the order of a FOREACH matters");

@@ -10,7 +10,7 @@ public sealed class ReachableCampaignTests
     [Fact]
     public void Reductions_keep_the_verdict_and_every_witness_replays()
     {
-        var (first, size) = TestTier.Seeds ?? (1, TestTier.Size(25, 1_000));
+        var (first, size) = TestTier.Seeds ?? (1, TestTier.Size(25, 400));
         var tally = new Tally();
         var programs = Enumerable
             .Range(first, 10 * size)

@@ -12,6 +12,7 @@ namespace Mommie.Nodes.Tests;
 internal sealed partial class Schedule : INodeWitness
 {
     private const int MaxFirings = 500;
+    private const int MaxSequenceLength = 10_000;
     private const int MaxDeadlines = 30;
 
     private readonly Generated program;
@@ -79,6 +80,9 @@ internal sealed partial class Schedule : INodeWitness
 
     /// <summary>Whether a node went on firing without time going on: then the run ends there.</summary>
     internal bool IsRestless { get; private set; }
+
+    /// <summary>Whether the run was stopped at a very long sequence, such as one that each firing doubles.</summary>
+    internal bool IsOversized { get; private set; }
 
     /// <summary>Why a node had to stop: then the run ends there, too.</summary>
     internal string? Stopped { get; private set; }
@@ -160,6 +164,9 @@ internal sealed partial class Schedule : INodeWitness
 
     void INodeWitness.Fired(NodeFiring firing)
     {
+        IsOversized |= firing.After.Any(v => IsLongSequence(v.Value));
+        if (IsOversized)
+            throw new NodeStoppedException("a sequence is too long to trace");
         said.AddRange(firing.Published);
         trace.Fired(firing);
         steps.Add(new(firing.Node, now, firing.Transition));
@@ -183,6 +190,11 @@ internal sealed partial class Schedule : INodeWitness
         trace.Dropped(node, input);
         steps.Add(new(node, now, null));
     }
+
+    private static bool IsLongSequence(object value) =>
+        value.GetType() is { IsGenericType: true } type
+        && type.GetGenericTypeDefinition() == typeof(ValueSeq<>)
+        && ((System.Collections.IEnumerable)value).Cast<object>().Skip(MaxSequenceLength).Any();
 
     private void TraceHeld(Principal node, Statement statement)
     {

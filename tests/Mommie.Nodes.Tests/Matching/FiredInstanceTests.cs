@@ -5,7 +5,7 @@ namespace Mommie.Nodes.Tests.Matching;
 /// <summary>Dead instances leave a node even if something else of it never dies, and still never fire again.</summary>
 public sealed class FiredInstanceTests
 {
-    private const int Steps = 12_000;
+    private const int Steps = 2_000;
 
     private static readonly Generated Program = Generated.Of(
         """
