@@ -68,6 +68,18 @@ type private Generator(seed: int) =
             let x = name ()
             make ([ bound x (set ()) ], this.Truth (depth - 1) (x :: ints))
 
+        // In braces, these resemble the bound of a filter.
+        let membership (x: string) : Expr =
+            let test = isIn (Name x) (set ())
+
+            pick
+                [
+                    (fun () -> test)
+                    (fun () -> And [ test; truth () ])
+                    (fun () -> Infix("=>", test, truth ()))
+                    (fun () -> isIn (Tuple [ Name x; Name x ]) (Set []))
+                ]
+
         if depth = 0 then
             Bool(random.Next 2 = 0)
         else
@@ -85,6 +97,12 @@ type private Generator(seed: int) =
                     (fun () -> Infix("<", number (), number ()))
                     (fun () -> Infix("\\subseteq", set (), set ()))
                     (fun () -> isIn (number ()) (set ()))
+                    (fun () ->
+                        let x = name ()
+                        isIn (Bool true) (Image(membership x, [ bound x (set ()) ])))
+                    (fun () ->
+                        let x = name ()
+                        Exists([ bound x (set ()) ], isIn (Bool true) (Set [ membership x ])))
                     (fun () -> quantified Forall)
                     (fun () -> quantified Exists)
                     (fun () -> If(truth (), truth (), truth ()))

@@ -109,6 +109,16 @@ let parenthesisedTight (e: Expr) =
         | Int n -> n < 0L
         | _ -> false)
 
+/// Whether `e` needs parentheses after `{`, where SANY takes a leading `x \in` for the bound of a filter.
+let rec startsWithMembership (e: Expr) : bool =
+    match e with
+    | Infix("\\in", _, _) -> true
+    | Infix(_, first, _)
+    | And(first :: _)
+    | Or(first :: _)
+    | Commented(_, first) -> startsWithMembership first
+    | _ -> false
+
 /// A text in printable ASCII: TLC takes strings for one whose characters agree in their low bytes (`z` and `ź`), and prints what its locale does not have as `?`.
 /// Every other character is written as the six of `\u017A`, and so is a backslash that would begin such an escape.
 let private ascii (text: string) =
@@ -143,6 +153,12 @@ let rec flat (e: Expr) : string =
     let tight x =
         if parenthesisedTight x then "(" + flat x + ")" else flat x
 
+    let element (x: Expr) : string =
+        if startsWithMembership x then
+            "(" + flat x + ")"
+        else
+            flat x
+
     let operand operator left x =
         if parenthesised operator left x then
             "(" + flat x + ")"
@@ -169,9 +185,9 @@ let rec flat (e: Expr) : string =
     | Record fields -> "[" + commaed [ for f, x in fields -> f + " |-> " + flat x ] + "]"
     | RecordSet fields -> "[" + commaed [ for f, x in fields -> f + " : " + flat x ] + "]"
     | Tuple items -> "<<" + commaed (List.map flat items) + ">>"
-    | Set items -> "{" + commaed (List.map flat items) + "}"
+    | Set items -> "{" + commaed (List.map element items) + "}"
     | Filter(b, body) -> "{" + flatBound b + " : " + flat body + "}"
-    | Image(body, bounds) -> "{" + flat body + " : " + flatBounds bounds + "}"
+    | Image(body, bounds) -> "{" + element body + " : " + flatBounds bounds + "}"
     | Function(bounds, body) -> "[" + flatBounds bounds + " |-> " + flat body + "]"
     | FunctionSet(a, b) -> "[" + flat a + " -> " + flat b + "]"
     | Cross items -> items |> List.map (operand "\\X" true) |> String.concat " \\X "

@@ -55,6 +55,12 @@ let rec private layout (column: int) (e: Expr) : string list =
 and private parenthesisedLayout column e =
     layout (column + 1) e |> prefixed "(" |> suffixed ")"
 
+and private elementLayout (column: int) (e: Expr) : string list =
+    if startsWithMembership e then
+        parenthesisedLayout column e
+    else
+        layout column e
+
 /// `open` item, item `close`, one item per line.
 and private bracketed column (opening: string) (closing: string) (items: (int -> string list) list) =
     let inner = column + opening.Length
@@ -203,7 +209,7 @@ and private broken column (e: Expr) : string list =
     | Tuple items when items |> List.forall isShort -> filled column "<<" ">>" (List.map flat items)
     | Set items when items |> List.forall isShort -> filled column "{" "}" (List.map flat items)
     | Tuple items -> bracketed column "<<" ">>" [ for x in items -> fun at -> layout at x ]
-    | Set items -> bracketed column "{" "}" [ for x in items -> fun at -> layout at x ]
+    | Set items -> bracketed column "{" "}" [ for x in items -> fun at -> elementLayout at x ]
     | Cross items ->
         items
         |> List.mapi (fun i x ->
@@ -218,7 +224,7 @@ and private broken column (e: Expr) : string list =
         let head = layoutBound (column + 1) b |> prefixed "{" |> suffixed " :"
         head @ (layout (column + 3) body |> prefixed (pad (column + 3))) |> suffixed "}"
     | Image(body, bounds) ->
-        let head = layout (column + 1) body |> prefixed "{"
+        let head = elementLayout (column + 1) body |> prefixed "{"
 
         head @ (layoutBounds (column + 5) bounds |> prefixed (pad (column + 3) + ": "))
         |> suffixed "}"
