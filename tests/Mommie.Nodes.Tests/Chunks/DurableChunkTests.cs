@@ -49,6 +49,10 @@ public sealed class DurableChunkTests : IAsyncDisposable
 
         b = await StartAsync("b", Keys, limits);
         Assert.Equal(state, (await b.StatusAsync()).ApplicationState);
+
+        // That snapshot also names the checkpoints whose retirement was not flushed yet. The next names only the state.
+        await b.DisposeAsync();
+        await StartAsync("b", Keys, limits);
         await UntilAsync(() => Task.FromResult(PackBytes("b") < 2.1 * Pages * Mirror.PageBytes));
     }
 

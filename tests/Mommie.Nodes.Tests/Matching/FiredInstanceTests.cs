@@ -49,4 +49,18 @@ public sealed class FiredInstanceTests
             node.Transcript.Where(line => line.StartsWith("emit", StringComparison.Ordinal))
         );
     }
+
+    // A dead instance in a snapshot would keep the chunks that it names on disk.
+    [Fact]
+    public void A_snapshot_holds_no_dead_instance()
+    {
+        var node = new ObservedNode(Program, "n0");
+        for (var n = 1; n <= 3; n++)
+            node.Core.Deliver(Program.Say("n1", "n0", $"Step({n})"), cited: false);
+        Assert.True(node.Run());
+        Assert.Equal(6, node.Instances);
+
+        node.Core.SaveSnapshot();
+        Assert.Equal(3, node.Instances);
+    }
 }

@@ -28,6 +28,7 @@ public abstract partial class NodeCore
         RequireRest();
         var held = HeldInOrder();
         KeepDeadlines();
+        Collector.SweepInstances();
         byte[] snapshot;
         try
         {
@@ -49,6 +50,7 @@ public abstract partial class NodeCore
         var declared = state ?? RequireSnapshots();
         RequireRest();
         KeepDeadlines();
+        Collector.SweepInstances();
         Rebuild(declared, HeldInOrder());
     }
 

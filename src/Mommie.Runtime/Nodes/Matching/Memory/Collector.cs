@@ -105,6 +105,15 @@ internal sealed class Collector(NodeCore core)
         }
     }
 
+    /// <summary>Drops dead instances, which would pin chunks if a snapshot named them. They are charged to no quota.</summary>
+    internal void SweepInstances()
+    {
+        if (Collects)
+        {
+            collectables.FindAll(c => c is TransitionState).ForEach(transition => transition.Sweep());
+        }
+    }
+
     /// <summary>Forgets the history of sweeps, which a snapshot does not hold. The next work brings one about.</summary>
     internal void Reset()
     {
