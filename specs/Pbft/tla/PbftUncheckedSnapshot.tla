@@ -943,10 +943,10 @@ AnnounceNewView(self) ==  \* PbftUncheckedSnapshot.mommie:191
                        /\ primary(view[self]) = self
                        /\ \A i \in q : stables[i] <= stables[source]
                        /\ LET lo == stables[source]
+                              chosen == choose(certs, lo)
                               taken == lastExec[self] < lo
                           IN  /\ taken => states[source].app = states[source].app
                               /\ LET history1 == restore(states[source].app)
-                                     chosen == choose(certs, lo)
                                      members == DOMAIN chosen
                                      folded ==
                                        LET each[rest \in SUBSET members] ==

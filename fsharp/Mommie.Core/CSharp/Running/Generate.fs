@@ -121,6 +121,7 @@ let files (options: Options) (p: Program) : Result<(string * string) list * Diag
                 n.Transitions
                 |> List.filter (isByHand n >> not)
                 |> List.collect (Undoing.warnings p n))
+            |> List.distinct
 
         [
             "Types", types
