@@ -18,12 +18,7 @@ public sealed class KeyValueStore : IStateMachine<Command, Answer>
 {
     private readonly PagedDictionary<string, string> values = new();
 
-    public Answer Apply(Command command) =>
-        command switch
-        {
-            Put put => new(values[put.Key] = put.Value),
-            _ => Query(command),
-        };
+    public Answer Apply(Command command) => command is Put put ? new(values[put.Key] = put.Value) : Query(command);
 
     // A query changes nothing, so one replica can answer it without writing to its disk.
     public Answer Query(Command query) =>

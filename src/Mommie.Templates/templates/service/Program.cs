@@ -33,9 +33,8 @@ async Task<IResult> InvokeAsync(HttpRequest request, Func<string[], Command> com
     try
     {
         var (command, aborted) = (commandOf(path), request.HttpContext.RequestAborted);
-        return Results.Ok(
-            await (command is Get ? client.QueryAsync(command, aborted) : client.InvokeAsync(command, aborted))
-        );
+        var call = command is Get ? client.QueryAsync(command, aborted) : client.InvokeAsync(command, aborted);
+        return Results.Ok(await call);
     }
     catch (Exception e) when (e is CallRefusedException or CommandRejectedException)
     {
