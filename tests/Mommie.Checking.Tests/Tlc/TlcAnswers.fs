@@ -248,6 +248,15 @@ let check suite name limit (options: Invocation.TlcOptions) (emitted: Emit.Model
     | None -> stopped.Value, true
     | Some(exit, lines) -> concluded emitted (Some exit) lines, false
 
+let private sharedJvm: Lazy<ResidentTlc.Jvm> =
+    lazy
+        (match Tools.find None with
+         | Error ds -> skiptest ("TLC is not here: " + ds.Head.Message)
+         | Ok tools ->
+             let jvm = new ResidentTlc.Jvm(tools)
+             AppDomain.CurrentDomain.ProcessExit.Add(fun _ -> (jvm :> IDisposable).Dispose())
+             jvm)
+
 /// TLC's result from a resident JVM; None if it needs more CPU time than the limit.
 let checkIn
     (jvm: ResidentTlc.Jvm)
@@ -262,3 +271,7 @@ let checkIn
 
     jvm.Run(limit, emitted.Files, arguments)
     |> Option.map (fun (exit, lines) -> concluded emitted (Some exit) lines)
+
+/// TLC's result from a JVM that the long tier's corpora share; None if it needs over five seconds, which merits its own.
+let checkSmall (options: Invocation.TlcOptions) (emitted: Emit.ModelEmission) : ModelResult option =
+    lock sharedJvm (fun () -> checkIn sharedJvm.Value (TimeSpan.FromSeconds 5.0) options emitted)

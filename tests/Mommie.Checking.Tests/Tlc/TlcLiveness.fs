@@ -19,15 +19,17 @@ let private emissions text =
     | Error ds -> failtestf "%A" ds
 
 let private runTlc name (m: Emit.ModelEmission) =
-    TlcAnswers.check
-        "liveness"
-        $"{name}, {m.Plan.Live.Value.Property.Name}"
-        None
+    let options =
         { Invocation.defaults with
             Workers = Some 1
         }
-        m
-    |> fst
+
+    (if Tier.isLong then
+         TlcAnswers.checkSmall options m
+     else
+         None)
+    |> Option.defaultWith (fun () ->
+        fst (TlcAnswers.check "liveness" $"{name}, {m.Plan.Live.Value.Property.Name}" None options m))
 
 let private codes (r: ModelResult) = r.Diagnostics |> List.map _.Code
 

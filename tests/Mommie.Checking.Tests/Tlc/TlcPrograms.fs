@@ -218,10 +218,13 @@ let private ask (name: string) (place: int) (emitted: Emit.ModelEmission) =
     let limit = Some(Tier.pick 200. 20.)
 
     if Tier.isLong then
-        let result, exit =
-            TlcAnswers.ask limit options (TlcAgreement.tools ()) emitted ignore
+        match TlcAnswers.checkSmall options emitted with
+        | Some result -> result, false
+        | None ->
+            let result, exit =
+                TlcAnswers.ask limit options (TlcAgreement.tools ()) emitted ignore
 
-        result, exit.IsNone
+            result, exit.IsNone
     else
         TlcAnswers.check "programs" $"{name} {place}" limit options emitted
 
