@@ -43,7 +43,7 @@ public sealed class MomentTests : IDisposable
 
             var text = await output;
             Assert.True(
-                process.ExitCode == (int)ExitCode.Undecided,
+                process.ExitCode == (int)ExitCode.Undecided && text != "",
                 $"{moment} ms: {process.ExitCode} {text} {await error}"
             );
             using var report = JsonDocument.Parse(text);

@@ -55,7 +55,7 @@ public sealed class SimulateTests
     [InlineData("Bracha/BrachaAuthenticatedTrusting", "signatures", "", "", 6, "Validity")]
     [InlineData("Pbft/PbftSmallQuorum", "mixed", "", "", 131, "PreparedUnique")]
     [InlineData("Pbft/PbftUncheckedCertificates", "mixed", "", "", 645, "Validity")]
-    [InlineData("Pbft/PbftLowestView", "mixed", "", "", 2325, "Agreement")]
+    [InlineData("Pbft/PbftLowestView", "mixed", "", "", 830, "Agreement")]
     [InlineData("Pbft/PbftUnboundPrimary", "mixed", "", "", 6410, "Agreement")]
     [InlineData("PrimaryBackup/PrimaryBackupByzantine", "byzantine", "", "", 1394, "Agreement")]
     [InlineData("Raft/RaftCommitsOldTerm", "lan", "", "S=3", 4566, "LeaderCompleteness")]

@@ -113,8 +113,12 @@ internal sealed class DeploymentOracle(
             ? prover.Verify(typed, File, tree).Obligations.Where(o => o.Verdict.IsRefuted)
             : [];
         var attacks = refuted.DistinctBy(o => o.Code).Select(o => $"{o.Code}: {string.Join(' ', o.Attack)}");
+        SortedSet<string> byInsiders =
+        [
+            .. refuted.Where(o => !o.Attack.Any(step => step.Contains("outsider"))).Select(o => o.Code),
+        ];
         excuse ??=
-            refuted.Any() && refuted.All(o => o.Attack.Any(step => step.Contains("outsider")))
+            refuted.Any() && (byInsiders.Count == 0 || Excuse(system, byInsiders) is not null)
                 ? "the simulator has no outsider"
             : system.Plan.Channels.Any(c => IsOneWay(system.Plan, c))
                 ? "nodes secure both directions of a one-way channel"
