@@ -332,6 +332,7 @@ type Walker
             | _ -> ()
 
         world.Left <- maxEffort
+        world.Reordered <- 0L
         watcher |> Option.iter _.Begin()
 
         try
@@ -347,6 +348,7 @@ type Walker
         | TooLarge _ -> work <- work + maxEffort
 
         work <- work + 2L + int64 run.Length / 8L + 2L * (maxEffort - world.Left)
+        work <- work + world.Reordered
         world.Left <- Int64.MaxValue
         chosen.Value
 

@@ -303,6 +303,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
                     for other in otherOrders permuted items do
                         ctx.State <- start.Copy()
                         ctx.Answers.RemoveRange(answers, ctx.Answers.Count - answers)
+                        world.Reordered <- world.Reordered + int64 other.Length
                         run other
 
                         if not (ctx.State.Same result) then

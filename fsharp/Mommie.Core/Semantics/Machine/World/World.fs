@@ -144,6 +144,8 @@ type World =
         mutable Interrupt: System.Threading.CancellationToken
         /// how many more lies and matches may be tried before the same happens
         mutable Left: int64
+        /// how many FOREACH iterations have been repeated in other orders; random walks count them as work
+        mutable Reordered: int64
         Instances: Instance[]
         /// by role type name and principal name
         InstanceOf: Dictionary<struct (string * string), Instance>
@@ -358,6 +360,7 @@ let make (plan: Plan) : World =
         Limits = []
         Interrupt = System.Threading.CancellationToken.None
         Left = System.Int64.MaxValue
+        Reordered = 0L
         Instances = instances.ToArray()
         InstanceOf = instanceOf
         PublishedAt = publishedAt
