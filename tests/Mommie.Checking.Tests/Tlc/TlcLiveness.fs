@@ -33,6 +33,15 @@ let private runTlc name (m: Emit.ModelEmission) =
 
 let private codes (r: ModelResult) = r.Diagnostics |> List.map _.Code
 
+/// The states of the exact machine, which TLC searches. Without Lazy, the coarse machine does not answer in its place.
+let private exactStates (m: Emit.ModelEmission) : int64 =
+    let options =
+        { defaults with
+            Reductions = defaults.Reductions.Remove Mommie.Core.Semantics.Plan.Lazy
+        }
+
+    (Liveness.Stages.check options m.Plan.Program m.Plan.Model m.Plan.Live.Value.Property).States
+
 /// What both say of each temporal property of the program, in words: the verdicts are compared here.
 let private agree limit name text =
     let program, all = emissions text
@@ -66,7 +75,7 @@ let private agree limit name text =
                     yield "violated"
                 | _ ->
                     Expect.equal (Programs.word theirs) "holds" told
-                    Expect.equal theirs.DistinctStates ours.States told
+                    Expect.equal theirs.DistinctStates (exactStates m) told
                     yield "holds"
     ]
 
@@ -203,7 +212,7 @@ let private periodic: Test list =
                     Expect.equal theirs.Verdict ours.Verdict text
 
                 if theirs.Verdict.IsHolds then
-                    Expect.equal theirs.DistinctStates ours.States text
+                    Expect.equal theirs.DistinctStates (exactStates all.Head) text
             }
     ]
 
