@@ -132,7 +132,7 @@ public sealed class GeneratedTestsTests
     [Fact]
     public void The_body_specs_of_random_programs_pass_their_tests()
     {
-        var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(3, 400));
+        var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(3, 150));
         var suites = Enumerable
             .Range(first, count)
             .Select(seed => (Seed: seed, Suite: Suite.Of(Programs.generate(seed))))

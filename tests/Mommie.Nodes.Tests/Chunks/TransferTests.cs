@@ -224,15 +224,19 @@ public sealed class TransferTests
         }
     }
 
-    [Fact]
-    public void Mutated_chunk_frames_change_no_value_and_stop_no_node()
+    // Many short runs: every reconnection retransmits the backlog, so one long run takes quadratic time.
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(31, TestTier.Size(1, 84))];
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public void Mutated_chunk_frames_change_no_value_and_stop_no_node(int seed)
     {
         using var peers = Linked("a b");
-        var random = new Random(31);
+        var random = new Random(seed);
         var blobs = new Dictionary<long, string>();
         peers.Tamper = frame =>
             FrameBuffer.IsAboutChunks(frame.Kind) && random.Next(3) == 0 ? Mutated(frame, random) : frame;
-        for (var id = 0; id < TestTier.Size(60, 5000); id++)
+        for (var id = 0; id < 60; id++)
         {
             blobs[id] = Mirror.Blob(id, random.Next(4000, 140_000));
             peers.Call("a", $"send({id}, {{{blobs[id]}}})");
