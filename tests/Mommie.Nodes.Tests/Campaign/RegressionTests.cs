@@ -46,6 +46,8 @@ public sealed class RegressionTests
         ["a pattern's WHERE without an issuer name"] =
             "TRANSITION Go WHEN [_, ME, NOONE] Vote v {{ WHERE v.n > 1; }} @@{ last <- v.n; @@}",
         ["a delay whose factor grows"] = "TRANSITION Go WHERE last < 4 EVERY d * (last + 1) @@{ last <- last + 1; @@}",
+        ["a CITING of an empty quorum"] =
+            "TRANSITION Go @@{ PUBLISH [ME, P, NOONE] Done() CITING [P >= last, ME, P] Vote; @@}",
         ["a quorum's WHERE"] =
             "TRANSITION Go WHEN [P >= 1, ME, NOONE] Vote v {{ WHERE v.n > 1; }} @@{ last <- v.n; @@}",
     };

@@ -38,13 +38,41 @@ let rec internal auditors (env: Env) (e: Expr) : CsExpr =
 let private cited (p: Publish) : Citation list =
     p.Citing |> List.filter (DeadScopes.citesNothing >> not)
 
+/// A cited quorum may have any size, since a node ignores it. Assertions then ask for one match, if there is one.
+let private withPositiveSize (p: Pattern) : Pattern =
+    let positive (size: Expr) : Expr =
+        match size.Node with
+        | IntLiteral n when n > 0L -> size
+        | _ ->
+            let both =
+                { size with
+                    Node = SetLiteral [ { size with Node = IntLiteral 1L }; size ]
+                    Type = TSet TInt
+                }
+
+            { size with
+                Node = BuiltinCall(Mommie.Core.Syntax.Tree.Builtin.Max, [ both ])
+            }
+
+    match p.Issuer with
+    | AtLeast(name, set, size) ->
+        { p with
+            Issuer = AtLeast(name, set, positive size)
+        }
+    | ExactlyMany(name, set, size) ->
+        { p with
+            Issuer = ExactlyMany(name, set, positive size)
+        }
+    | _ -> p
+
 /// The evidence that a PUBLISH cites: for each pattern whether given knowledge has it.
 let rec private citations (env: Env) (c: Citation) : CsItem =
     match c with
     | CitePattern p ->
         let given = env.Context.Fresh("known", env.Depth)
 
-        let found = matchesIn (Word given) { env with Depth = env.Depth + 1 } p
+        let found =
+            matchesIn (Word given) { env with Depth = env.Depth + 1 } (withPositiveSize p)
 
         One(New(Named(env.Context.Runtime "Citation", []), [ Word(string p.Span.StartLine); Lambda([ given ], found) ]))
     | CiteForall(generators, inner) ->
