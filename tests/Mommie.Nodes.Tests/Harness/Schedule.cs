@@ -93,7 +93,7 @@ internal sealed partial class Schedule : INodeWitness
     /// <summary>Where and when each step of the trace happened.</summary>
     internal IReadOnlyList<TraceStep> Steps => steps;
 
-    /// <summary>The record types of which a node has taken in an issuer's record more than once.</summary>
+    /// <summary>The record types of which a node has received a record twice, or published one to two audiences.</summary>
     internal HashSet<(string Node, string Record)> Repeated { get; } = [];
 
     /// <summary>The firings of all nodes, in order.</summary>
@@ -168,6 +168,8 @@ internal sealed partial class Schedule : INodeWitness
         if (IsOversized)
             throw new NodeStoppedException("a sequence is too long to trace");
         said.AddRange(firing.Published);
+        foreach (var own in firing.Published.Where(HasOtherAudience))
+            Repeated.Add((firing.Node.Name, own.Record.GetType().Name));
         trace.Fired(firing);
         steps.Add(new(firing.Node, now, firing.Transition));
         if (KeepsKnowledge)
@@ -195,6 +197,9 @@ internal sealed partial class Schedule : INodeWitness
         value.GetType() is { IsGenericType: true } type
         && type.GetGenericTypeDefinition() == typeof(ValueSeq<>)
         && ((System.Collections.IEnumerable)value).Cast<object>().Skip(MaxSequenceLength).Any();
+
+    private bool HasOtherAudience(Statement own) =>
+        said.Any(other => other.Issuer == own.Issuer && other.Record.Equals(own.Record) && other != own);
 
     private void TraceHeld(Principal node, Statement statement)
     {
