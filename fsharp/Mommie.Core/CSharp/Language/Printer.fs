@@ -328,7 +328,7 @@ let printFile (source: string) (file: CsFile) : string =
             + source
             + "; changes here are lost."
             "#nullable enable"
-            "#pragma warning disable CS0108, CS0114, CS0162, CS0219, CS1717, CS1718, CS8981, CS9258"
+            "#pragma warning disable CA1707, CS0108, CS0114, CS0162, CS0219, CS1717, CS1718, CS8981, CS9258"
             ""
             "using System;"
             "using System.Collections.Generic;"
