@@ -239,6 +239,8 @@ let check (options: Options) (program: Program) (model: Model) : ModelResult =
             match start plan with
             | Error problems -> nothing options plan "a constant is undefined" problems
             | Ok started ->
+                started.World.Left <- options.MaxEffort
+
                 match assumptions started with
                 | [] ->
                     match placements started with

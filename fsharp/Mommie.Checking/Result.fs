@@ -48,6 +48,8 @@ type Options =
         Reductions: Set<Reduction>
         /// give up (Undecided) when this many distinct states have been found
         MaxStates: int64 option
+        /// with one worker, cancel the safety search once it has tried this many matches and lies
+        MaxEffort: int64
         Manner: Manner
         /// explore everything even after a violation (then counts are comparable with `TLC -continue`); the first violation is reported
         ContinueAfterViolation: bool
@@ -82,6 +84,7 @@ let defaults =
     {
         Reductions = allReductions
         MaxStates = None
+        MaxEffort = System.Int64.MaxValue
         Manner = Manner.BreadthFirst
         ContinueAfterViolation = false
         SafetyOnly = false

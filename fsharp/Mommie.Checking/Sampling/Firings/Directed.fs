@@ -13,6 +13,9 @@ open Mommie.Checking.Firings.Features
 /// The states of each search.
 let private maxStates: int64 = 8_000L
 
+/// The matches and lies of each search. A single state can have exponentially many.
+let private maxEffort: int64 = 5_000_000L
+
 let private trap (span: Span) : Statement list =
     [
         {
@@ -109,6 +112,8 @@ let rec search
             { Result.defaults with
                 Cancel = cancel
                 MaxStates = Some maxStates
+                MaxEffort = maxEffort
+                SafetyOnly = true
                 Workers = 1
             }
 
