@@ -4,6 +4,7 @@ module Mommie.Checking.Tests.EngineAgreement
 
 open System
 open System.IO
+open System.Threading
 open Expecto
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
@@ -73,13 +74,40 @@ let private variants =
         |> List.map (fun (r, n) -> "without " + n, Plan.stateReductions.Remove r))
     @ [ "no reduction", Set.empty ]
 
+/// The search continues after a violation, unless that takes over 10 s: the rest of the state space may be infinite.
+let private expectSameOnTwoThreads (what: string) (program: Program) (model: Model) : unit =
+    let search (continues: bool) (workers: int) (cancel: CancellationToken) : ModelResult =
+        Checker.check
+            { options Plan.allReductions workers with
+                ContinueAfterViolation = continues
+                Cancel = cancel
+            }
+            program
+            model
+
+    use deadline = new CancellationTokenSource(TimeSpan.FromSeconds 10.0)
+    let whole = search true 1 deadline.Token
+    let continues = not deadline.IsCancellationRequested
+
+    let expected =
+        if continues then
+            whole
+        else
+            search false 1 CancellationToken.None
+
+    Expect.equal (report (search continues 2 CancellationToken.None)) (report expected) $"{what}: two threads"
+
+/// One state of a random program can have exponentially many matches.
+let private randomEffort: int64 = 2_000_000L
+
 /// Whether the verdicts with and without the reductions of the search are the same; false where one is not decided.
-let private sameVerdict what (program: Program) (model: Model) : bool =
+let private sameVerdict what (effort: int64) (program: Program) (model: Model) : bool =
     let verdict reductions =
         Checker.check
             { defaults with
                 Reductions = reductions
                 MaxStates = Some(Tier.pick 10_000L 30_000L)
+                MaxEffort = effort
             }
             program
             model
@@ -88,7 +116,12 @@ let private sameVerdict what (program: Program) (model: Model) : bool =
         r.Coverage |> List.map (fun c -> c.Role, c.Transition, c.Fired > 0L)
 
     let whole = verdict Plan.stateReductions
-    let reduced = verdict Plan.allReductions
+
+    let reduced =
+        if whole.Verdict.IsUndecided then
+            whole
+        else
+            verdict Plan.allReductions
 
     match whole.Verdict, reduced.Verdict with
     | Verdict.Undecided _, _
@@ -102,10 +135,7 @@ let private sameVerdict what (program: Program) (model: Model) : bool =
         Expect.isLessThanOrEqual reduced.DistinctStates whole.DistinctStates $"{what} {model.Name}: states"
 
         if reduced.DistinctStates < 3_000L then
-            Expect.equal
-                (report (Checker.check (options Plan.allReductions 2) program model))
-                (report (Checker.check (options Plan.allReductions 1) program model))
-                $"{what} {model.Name}: two threads"
+            expectSameOnTwoThreads $"{what} {model.Name}" program model
 
         if whole.Verdict = Verdict.Holds then
             Expect.equal (fired reduced) (fired whole) $"{what} {model.Name}: what fires"
@@ -194,7 +224,8 @@ let tests =
                                 List.truncate 2 program.Models
 
                         for m in asked do
-                            sameVerdict (Path.GetFileNameWithoutExtension path) program m |> ignore
+                            sameVerdict (Path.GetFileNameWithoutExtension path) Int64.MaxValue program m
+                            |> ignore
                     }
 
             test "with hardly any memory: states wait in a file, or the verdict is undecided" {
@@ -334,7 +365,7 @@ let tests =
                             |> List.sumBy (fun m ->
                                 if
                                     (try
-                                        sameVerdict $"{name}, seed {seed}" program m
+                                        sameVerdict $"{name}, seed {seed}" randomEffort program m
                                      with World.TooLarge _ ->
                                          false)
                                 then
