@@ -50,6 +50,8 @@ type Options =
         MaxStates: int64 option
         /// with one worker, cancel the safety search once it has tried this many matches and lies
         MaxEffort: int64
+        /// stop a breadth-first safety search at this depth
+        MaxDepth: int
         Manner: Manner
         /// explore everything even after a violation (then counts are comparable with `TLC -continue`); the first violation is reported
         ContinueAfterViolation: bool
@@ -85,6 +87,7 @@ let defaults =
         Reductions = allReductions
         MaxStates = None
         MaxEffort = System.Int64.MaxValue
+        MaxDepth = System.Int32.MaxValue
         Manner = Manner.BreadthFirst
         ContinueAfterViolation = false
         SafetyOnly = false

@@ -336,8 +336,8 @@ let run (request: Request) : Found =
     takeCensus s
 
     while s.Level.Length > 0 && not (isOver s) && s.Beside.IsNone do
-        if s.Depth = deepest then
-            s.Common.Stop(sprintf "runs are longer than %d steps" deepest)
+        if s.Depth = min deepest request.MaxDepth then
+            s.Common.Stop(sprintf "runs are longer than %d steps" s.Depth)
         else
             finishLevel s
             gatherFaults s

@@ -157,6 +157,7 @@ let run
             Workers = options.Workers
             AtOnce = options.AtOnce
             MaxStates = options.MaxStates
+            MaxDepth = options.MaxDepth
             ContinueAfterFault = options.ContinueAfterViolation
             Memory =
                 options.Memory

@@ -76,6 +76,7 @@ type Request =
         /// the successors of one state that are made before any is looked at
         AtOnce: int
         MaxStates: int64 option
+        MaxDepth: int
         ContinueAfterFault: bool
         /// bytes that the search may take
         Memory: int64

@@ -43,6 +43,7 @@ let private search
             Workers = 1
             AtOnce = Result.defaults.AtOnce
             MaxStates = None
+            MaxDepth = System.Int32.MaxValue
             ContinueAfterFault = true
             Memory = Int64.MaxValue
             Identity = lazy ""

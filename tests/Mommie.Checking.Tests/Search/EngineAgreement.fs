@@ -228,6 +228,22 @@ let tests =
                             |> ignore
                     }
 
+            test "a limit on depth or effort leaves the verdict undecided" {
+                let program = typed (Counters.text 2 20)
+
+                let check (limits: Options) : ModelResult =
+                    Checker.check { limits with Reductions = Set.empty } program program.Models.Head
+
+                Expect.equal (word (check defaults)) "holds" "no limit"
+
+                Expect.stringContains
+                    (word (check { defaults with MaxDepth = 5 }))
+                    "undecided: runs are longer than 5 steps"
+                    "depth"
+
+                Expect.stringStarts (word (check { defaults with MaxEffort = 5L })) "undecided" "effort"
+            }
+
             test "with hardly any memory: states wait in a file, or the verdict is undecided" {
                 let program = typed (Counters.text 3 40)
                 let model = program.Models.Head

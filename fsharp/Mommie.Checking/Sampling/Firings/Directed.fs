@@ -16,6 +16,9 @@ let private maxStates: int64 = 8_000L
 /// The matches and lies of each search. A single state can have exponentially many.
 let private maxEffort: int64 = 5_000_000L
 
+/// The steps of each run. A history of EXTERN calls grows with the run, and so does the cost of a state.
+let private maxDepth: int = 500
+
 let private trap (span: Span) : Statement list =
     [
         {
@@ -113,6 +116,7 @@ let rec search
                 Cancel = cancel
                 MaxStates = Some maxStates
                 MaxEffort = maxEffort
+                MaxDepth = maxDepth
                 SafetyOnly = true
                 Workers = 1
             }
