@@ -38,7 +38,7 @@ let rec internal auditors (env: Env) (e: Expr) : CsExpr =
 let private cited (p: Publish) : Citation list =
     p.Citing |> List.filter (DeadScopes.citesNothing >> not)
 
-/// A cited quorum may have any size, since a node ignores it. Assertions then ask for one match, if there is one.
+/// Raises the size of a cited quorum to at least 1. Nodes ignore the size, so 0 or less is no error.
 let private withPositiveSize (p: Pattern) : Pattern =
     let positive (size: Expr) : Expr =
         match size.Node with
