@@ -11,8 +11,11 @@ namespace Mommie.Cli.Tests.Clusters;
 [Collection("runs")]
 public sealed partial class FailingRunTests
 {
+    // That of mixed.deploy. A shorter one can expire while the first request is JIT-compiled, which deposes r1 early.
+    private const int DeployedTimeout = 2000;
+
     // On a busy machine a replica accuses others that are only slow, and may then be behind at the end.
-    private static readonly double RequestTimeout = TestTier.Size(2000, 500);
+    private static readonly double RequestTimeout = TestTier.Size(DeployedTimeout, 500);
 
     [Theory]
     [InlineData("--stop", "r4@300ms+1s")]
@@ -25,7 +28,7 @@ public sealed partial class FailingRunTests
     {
         TestTier.Sample(fault, "r1,r2/r3,r4@300ms+1s");
         // A replica that is behind makes a run fail, and takes no answer back.
-        using var json = Run(ExitCode.Refuted, "--seconds", "3", option, fault);
+        using var json = Run(ExitCode.Refuted, RequestTimeout, "--seconds", "3", option, fault);
         var report = json.RootElement;
         Assert.Equal(report.GetProperty("requests").GetInt64(), report.GetProperty("answered").GetInt64());
         var happened = Assert.Single(report.GetProperty("faults").EnumerateArray());
@@ -56,7 +59,7 @@ public sealed partial class FailingRunTests
     public void A_backup_that_fails_slows_nobody(string option, string fault)
     {
         TestTier.SkipUnlessLong("measures a cluster for 16 seconds");
-        using var json = Run("--seconds", "16", option, fault);
+        using var json = Run(ExitCode.Ok, RequestTimeout, "--seconds", "16", option, fault);
         var report = json.RootElement;
         Assert.True(report.GetProperty("longestGap").GetDouble() < RequestTimeout, report.ToString());
         var (before, during) = (Throughput(report, 1, 5), Throughput(report, 5.5, 15));
@@ -67,17 +70,20 @@ public sealed partial class FailingRunTests
     [InlineData("--stop", "r1@5s+10s")]
     [InlineData("--kill", "r1@5s")]
     [InlineData("--partition", "r1/r2,r3,r4@5s+10s")]
-    public void Without_its_primary_PBFT_goes_on_within_a_few_timeouts(string option, string fault)
+    public void Without_its_primary_PBFT_goes_on_after_one_timeout_and_one_view_change(string option, string fault)
     {
         TestTier.SkipUnlessLong("measures a cluster for 16 seconds");
-        using var json = Run("--seconds", "16", option, fault);
+        using var json = Run(ExitCode.Ok, DeployedTimeout, "--seconds", "16", option, fault);
         var report = json.RootElement;
-        Assert.InRange(report.GetProperty("longestGap").GetDouble(), RequestTimeout, 4 * RequestTimeout);
+        var successor = report
+            .GetProperty("principals")
+            .EnumerateArray()
+            .Single(p => p.GetProperty("name").GetString() == "r2");
+        Assert.Equal("1", successor.GetProperty("variables").GetProperty("view").GetString());
+        Assert.InRange(report.GetProperty("longestGap").GetDouble(), DeployedTimeout, DeployedTimeout + 1500);
     }
 
-    private static JsonDocument Run(params string[] options) => Run(ExitCode.Ok, options);
-
-    private static JsonDocument Run(ExitCode worst, params string[] options)
+    private static JsonDocument Run(ExitCode worst, double requestTimeout, params string[] options)
     {
         var run = Tool.Run([
             "run",
@@ -85,7 +91,7 @@ public sealed partial class FailingRunTests
             "--deployment",
             Repository.PathOf("specs", "Pbft", "mixed.deploy"),
             "--timeout",
-            $"requestTimeout={RequestTimeout}ms,newViewTimeout=1s",
+            $"requestTimeout={requestTimeout}ms,newViewTimeout=1s",
             "--format",
             "json",
             .. options,
