@@ -8,7 +8,7 @@ namespace Mommie.Cli.Tests.Clusters;
 /// What must hold while something fails. The quick tier checks that nothing is lost. The long tier also measures
 /// throughput, which needs an idle machine.
 /// </summary>
-[Collection("runs")]
+[Collection("alone")]
 public sealed partial class FailingRunTests
 {
     // That of mixed.deploy. A shorter one can expire while the first request is JIT-compiled, which deposes r1 early.
