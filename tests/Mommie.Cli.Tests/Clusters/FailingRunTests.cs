@@ -59,9 +59,9 @@ public sealed partial class FailingRunTests
     public void A_backup_that_fails_slows_nobody(string option, string fault)
     {
         TestTier.SkipUnlessLong("measures a cluster for 16 seconds");
-        using var json = Run(ExitCode.Ok, RequestTimeout, "--seconds", "16", option, fault);
+        using var json = Run(ExitCode.Ok, DeployedTimeout, "--seconds", "16", option, fault);
         var report = json.RootElement;
-        Assert.True(report.GetProperty("longestGap").GetDouble() < RequestTimeout, report.ToString());
+        Assert.True(report.GetProperty("longestGap").GetDouble() < 500, report.ToString());
         var (before, during) = (Throughput(report, 1, 5), Throughput(report, 5.5, 15));
         Assert.True(during > 0.9 * before, $"{before:0} calls a second before, {during:0} while it had failed");
     }
