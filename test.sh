@@ -226,15 +226,6 @@ run_tests() {
     while read -r fault; do fail "tests/shards.txt: $fault"; done < <(shard_faults "$name" "$log")
 }
 
-tune_quick_tier() {
-    # Quick tests and their child processes exit before these features pay off.
-    export DOTNET_TieredPGO=0 DOTNET_TC_QuickJit=1 DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_EnableWriteXorExecute=0
-    # Idle pool threads would spin on cores that other tests need.
-    export DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0
-    # Each Z3 context fills tables of 8 MiB. Reusing freed memory saves their page faults.
-    export GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.mmap_threshold=0x2000000:glibc.malloc.trim_threshold=0x10000000
-}
-
 main() {
     local projects project name index=0 total
     projects=$(find_projects "$only")
@@ -250,8 +241,9 @@ main() {
         done
     fi
 
-    # The long tier keeps users' defaults.
-    [ "${MOMMIE_LONG:-}" = 1 ] || tune_quick_tier
+    # Quick tests and their child processes exit before these features pay off. The long tier keeps users' defaults.
+    [ "${MOMMIE_LONG:-}" = 1 ] ||
+        export DOTNET_TieredPGO=0 DOTNET_TC_QuickJit=1 DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_EnableWriteXorExecute=0
 
     if [ -z "$only" ] && [ "${MOMMIE_LONG:-}" != 1 ]; then
         projects=$(grep -E "$waiting_projects" <<<"$projects"; grep -vE "$waiting_projects" <<<"$projects")
