@@ -4,8 +4,13 @@ module internal Mommie.Testing.Random.Disruptions
 open System.Text.RegularExpressions
 open Mommie.Testing.Random.Scope
 
-let private withItem (item: string) (text: string) : string =
+/// The program with one more item in its MODEL.
+let withItem (item: string) (text: string) : string =
     text.Replace("MODEL m {", $"MODEL m {{ {item}")
+
+/// The text of the role's NODE.
+let nodeOf (role: string) (text: string) : string =
+    Regex.Match(text, $@"^NODE {role} .*?^}}", RegexOptions.Multiline ||| RegexOptions.Singleline).Value
 
 let private withRestarts (choices: Choices) (schema: Schema) (text: string) : string =
     let clause (kind: string) : string =
@@ -38,8 +43,7 @@ let private withStart (choices: Choices) (schema: Schema) (text: string) : strin
         let role, variables = choices.Pick schema.Nodes
         let actor = choices.Pick (roleOf schema role).Members
 
-        let node =
-            Regex.Match(text, $@"^NODE {role} .*?^}}", RegexOptions.Multiline ||| RegexOptions.Singleline).Value
+        let node = nodeOf role text
 
         let transition =
             choices.Pick

@@ -83,6 +83,10 @@ let private paths (scope: Scope) : Named list =
     let names = scope.Locals @ variables scope @ nodeVariables scope
     issuer @ issuer @ issuer @ me @ names @ fields scope names
 
+/// The local names of the type, and such fields of the others.
+let localPaths (scope: Scope) (t: Type) : string list =
+    named t (scope.Locals @ fields scope scope.Locals)
+
 /// A type that the scope can build, most often that of something in scope.
 let someType (scope: Scope) : Type =
     let choices = scope.Choices
@@ -147,6 +151,13 @@ and private leaf (scope: Scope) (t: Type) : string =
         else
             literal scope t
     | [] -> literal scope t
+    | _ when
+        t = digest
+        && List.contains t scope.Schema.Favoured
+        && canBuild scope t
+        && choices.Chance 40
+        ->
+        hashed scope
     | found when choices.Chance(if isPrincipal t || t.IsTOpaque then 95 else 65) -> choices.Pick found
     | _ -> literal scope t
 
@@ -166,7 +177,7 @@ and literal (scope: Scope) (t: Type) : string =
         | constants -> choices.Pick constants
     | TPrincipal -> $"""(IF {literal scope TBool} THEN {leaf scope (TRole "Alpha")} ELSE {leaf scope (TRole "Beta")})"""
     | TOpaque _ when t = token -> "TOKEN"
-    | TOpaque _ -> $"hash({literal scope TBool})"
+    | TOpaque _ -> hashed scope
     | TRecord name -> record scope name 0
     | TSet(TRole role as item) when not (named item (paths scope)).IsEmpty && choices.Chance 30 ->
         $"({(roleOf scope.Schema role).Set} MINUS {{ {leaf scope item} }})"
@@ -179,6 +190,30 @@ and literal (scope: Scope) (t: Type) : string =
     | TTuple items -> $"({list (List.map (leaf scope) items)})"
     | TPart _
     | TBottom -> invalidArg (nameof t) $"no expression builds a {show t}"
+
+/// A call that returns a Digest. Its argument does not call the same EXTERN, so the nesting ends.
+and private hashed (scope: Scope) : string =
+    let schema = scope.Schema
+
+    let others =
+        schema.Pure @ (if permits scope.Rights Form.Reads then schema.Reads else [])
+        |> List.filter (fun f -> f.Result = digest && snd f.Parameters.Head <> TBool)
+
+    if others.IsEmpty || scope.Choices.Chance 15 then
+        $"hash({literal scope TBool})"
+    else
+        let f = scope.Choices.Pick others
+
+        let rest =
+            { schema with
+                Pure = List.except [ f ] schema.Pure
+                Reads = List.except [ f ] schema.Reads
+            }
+
+        match snd f.Parameters.Head with
+        // Nodes also hash numbers that no input supplies.
+        | TInt when scope.Choices.Chance 50 -> call f.Name [ string (2 + scope.Choices.Below 2) ]
+        | t -> call f.Name [ leaf { scope with Schema = rest } t ]
 
 and private several (scope: Scope) (t: Type) (depth: int) : string list =
     List.init (1 + scope.Choices.Below 2) (fun _ -> expr scope t depth)

@@ -282,6 +282,15 @@ let private timer (scope: Scope) : string list =
     else
         []
 
+/// Assignments that keep values of the favoured types which the trigger has bound.
+let private stores (scope: Scope) : string list =
+    [
+        for name, t in scope.Variables do
+            if List.contains t scope.Schema.Favoured && scope.Choices.Chance 70 then
+                for path in Option.toList (scope.Choices.TryPick(localPaths scope t)) do
+                    $"{name} <- {path};"
+    ]
+
 let private transition (scope: Scope) (procedures: Signature list) (input: Signature option) (flag: string option) =
     let choices = scope.Choices
     let clauses, inner = trigger scope input
@@ -313,6 +322,7 @@ let private transition (scope: Scope) (procedures: Signature list) (input: Signa
             for p in procedures do
                 if choices.Chance 60 then
                     call p.Name [ for _, t in p.Parameters -> hinted body t 1 ] + ";"
+            yield! stores body
         ]
 
     [
@@ -360,6 +370,19 @@ let private functions (scope: Scope) : string list * Scope =
 
     List.mapFold add scope [ 1 .. (if isNeeded then 1 else choices.Below 3) ]
 
+/// An INPUT, and whether the NODE has it. No input can supply a Digest.
+let private inputOf (scope: Scope) : Signature * bool =
+    let choices = scope.Choices
+    let input = signature scope "input" TBool
+
+    match choices.TryPick(List.except [ digest ] scope.Schema.Favoured) with
+    | Some t when choices.Chance 50 ->
+        { input with
+            Parameters = [ choices.Fresh "a", t ]
+        },
+        true
+    | _ -> input, choices.Chance 35
+
 /// Whether the variable only records that a transition has fired.
 let isFlag (name: string, _: Type) : bool = name.StartsWith "done"
 
@@ -382,8 +405,7 @@ let node (outer: Scope) (role: string) (published: Signature list) (transitions:
         else
             []
 
-    let input = signature scope "input" TBool
-    let hasInput = choices.Chance 35
+    let input, hasInput = inputOf scope
 
     let initial (variable: Named) : string =
         if isFlag variable then

@@ -104,10 +104,11 @@ let private roles (choices: Choices) : Role list =
             role "Chief" "C" 1 (Some "A")
     ]
 
-let private records (choices: Choices) (scalars: Type list) : Signature list =
+let private records (choices: Choices) (favoured: Type list) (scalars: Type list) : Signature list =
     let declare (earlier: Signature list) (name: string) : Signature list =
         let fieldType () : Type =
             match choices.Below 20 with
+            | n when n >= 10 && not favoured.IsEmpty -> choices.Pick favoured
             | 0 when not earlier.IsEmpty -> (choices.Pick earlier).Result
             | 1 when choices.Chance 30 -> TOption(TRecord name)
             | _ -> typeOver choices scalars 12
@@ -115,6 +116,8 @@ let private records (choices: Choices) (scalars: Type list) : Signature list =
         let count =
             if earlier.IsEmpty then
                 1
+            elif not favoured.IsEmpty then
+                choices.Weighted [ 4, 1; 1, 2 ]
             else
                 choices.Weighted [ 5, 0; 4, 1; 1, 2 ]
 
@@ -131,15 +134,16 @@ let private records (choices: Choices) (scalars: Type list) : Signature list =
     |> List.truncate (choices.Weighted [ 1, 1; 5, 2; 4, 3 ])
     |> List.fold declare []
 
-let private variables (choices: Choices) (types: Type list) : Named list =
+let private variables (choices: Choices) (favoured: Type list) (types: Type list) : Named list =
     [
+        for t in favoured -> choices.Fresh "s", t
         for _ in 0 .. choices.Below 2 -> choices.Fresh "s", typeOver choices types 30
         if choices.Pending.Exists(fun focus -> focus.Construct = Construct.Statement StatementForm.AssignAt) then
             yield choices.Fresh "s", TMap(TBool, TBool)
         for _ in 0 .. choices.Below 2 -> choices.Fresh "done", TBool
     ]
 
-let private schemaOf (choices: Choices) : Schema =
+let private schemaOf (choices: Choices) (favoured: Type list) : Schema =
     let declared = roles choices
 
     let rare =
@@ -157,8 +161,9 @@ let private schemaOf (choices: Choices) : Schema =
     let scalars =
         [ TBool; TBool; TInt; TInt; TRole "Alpha" ]
         @ List.collect (List.replicate 2) (List.filter (fun _ -> choices.Chance 12) rare)
+        @ List.collect (List.replicate 4) favoured
 
-    let declaredRecords = records choices scalars
+    let declaredRecords = records choices favoured scalars
     let hasDigests = List.contains digest scalars
 
     let needsMap =
@@ -193,6 +198,7 @@ let private schemaOf (choices: Choices) : Schema =
         Roles = declared
         Records = declaredRecords
         Scalars = scalars
+        Favoured = favoured
         Constants =
             [
                 "LIMIT", TInt
@@ -219,7 +225,7 @@ let private schemaOf (choices: Choices) : Schema =
             ]
         Nodes =
             choices.Weighted [ 6, [ "Beta"; "Alpha" ]; 3, [ "Alpha" ]; 1, [ "Beta" ] ]
-            |> List.map (fun role -> role, variables choices variableTypes)
+            |> List.map (fun role -> role, variables choices favoured variableTypes)
     }
 
 /// The fault model, and the MODEL's FAULTY.
@@ -228,7 +234,10 @@ let private faults (choices: Choices) (schema: Schema) : string list * string li
     let others = (roleOf schema "Alpha").Members.Length > 1 || schema.Nodes.Length > 1
 
     let isByzantine =
-        isAlone || choices.Awaits [ Position.Lies ] || (others && choices.Chance 45)
+        isAlone
+        || choices.Awaits [ Position.Lies ]
+        || (others
+            && choices.Chance(if List.contains digest schema.Favoured then 85 else 45))
 
     let clauses =
         [
@@ -338,16 +347,8 @@ let private model (scope: Scope) (items: string list) : string list =
         "}"
     ]
 
-/// The source text of the seed's program. It has one MODEL, the invariant `Probes`, and often the property `Live`.
-/// A few seeds give a text that does not type-check.
-let generate (seed: int) : string =
-    let choices = Choices seed
-
-    for goal in goalsOf seed do
-        choices.Pending.Add(focusOn choices goal)
-
-    let schema = schemaOf choices
-
+/// The text of a program with these declarations, and its outermost scope.
+let private write (choices: Choices) (schema: Schema) : string * Scope =
     let isLive =
         choices.Awaits [ Position.Temporal; Position.Until; Position.Citing ]
         || choices.Chance 35
@@ -394,8 +395,39 @@ let generate (seed: int) : string =
         if choices.Chance 25 then
             Properties.reachable scope
     ]
-    |> String.concat "\n"
+    |> String.concat "\n",
+    scope
+
+/// The source text of the seed's program. It has one MODEL, the invariant `Probes`, and often the property `Live`.
+/// A few seeds give a text that does not type-check.
+let generate (seed: int) : string =
+    let choices = Choices seed
+
+    // A separate stream, so that a seed without a theme does not depend on these choices.
+    let themes = Choices(~~~seed * 7_919)
+    let usesHashes, omitsLimits = themes.Chance 12, themes.Chance 12
+
+    for goal in goalsOf seed do
+        choices.Pending.Add(focusOn choices goal)
+
+    let favoured =
+        [
+            if usesHashes then
+                digest
+            if omitsLimits && themes.Chance 70 then
+                TSeq(themes.Pick [ TBool; TInt; TRole "Beta"; TRole "Beta" ])
+        ]
+
+    let schema =
+        schemaOf choices favoured |> if usesHashes then Hashes.declare themes else id
+
+    let text, scope = write choices schema
+
+    text
+    |> (if usesHashes then Hashes.interpret themes else id)
+    |> (if omitsLimits then Limits.omit themes schema else id)
     |> Disruptions.add seed schema
+    |> Scenarios.extend scope
 
 /// The typed program of a text, or its first error.
 let typed (text: string) : Result<Tree.Program, string> =

@@ -34,6 +34,8 @@ type Schema =
         Records: Signature list
         /// the scalar types that this program uses, repeated by weight
         Scalars: Type list
+        /// types that this program passes around on purpose: nodes receive and store their values
+        Favoured: Type list
         Constants: Named list
         Pure: Signature list
         Reads: Signature list
