@@ -133,7 +133,7 @@ let private examine (report: Report) (oracles: Oracle list) (seed: int) (subject
         | Outcome.Excused name ->
             report.Comparisons.Add((oracle.Name, "excused"), 1)
             report.Programs.Add("excused: " + name, 1)
-        | Outcome.Differs _ -> record report seed oracle.Name (differenceOf oracle) subject.Program
+        | Outcome.Differs _ -> record report seed oracle.Name (differenceOf oracle) subject.Written
 
         outcome.IsDiffers
 

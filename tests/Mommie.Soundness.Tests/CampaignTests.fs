@@ -65,7 +65,10 @@ let tests: Test =
         "generated programs"
         [
             test "reductions, limits and rewrites keep every verdict" {
-                agree (Safety.oracles @ Liveness.oracles) Environment.ProcessorCount (Tier.pick 400 10_000)
+                let oracles =
+                    Safety.oracles @ Liveness.oracles @ Reports.oracles @ Adversary.oracles
+
+                agree oracles Environment.ProcessorCount (Tier.pick 400 10_000)
             }
             test "TLC gives the same verdicts and states" {
                 withTlc (fun jvm -> agree (Tlc.oracles jvm) 1 (Tier.pick 12 800))

@@ -93,6 +93,26 @@ let derive (program: Program) (space: Space) : Claim list =
          |> List.map (claim false))
         @ (neighbours |> List.truncate 1 |> List.map (claim true))
 
+/// The strongest invariant about the probes: they have only the values that were reached.
+let onlyReached (program: Program) (space: Space) : Expr option =
+    let invariant (generators: Generator list, probes: Expr list) : Expr =
+        let row (items: Expr list) : Expr = make (TSeq TBool) (SeqLiteral items)
+
+        let rows =
+            [
+                for bits in space.Reached.Keys ->
+                    row (List.init probes.Length (fun i -> make TBool (BoolLiteral((bits >>> i) &&& 1L = 1L))))
+            ]
+
+        let isReached =
+            Binary(BinaryOp.In, row probes, make (TSet(TSeq TBool)) (SetLiteral rows))
+
+        make TBool (Quantified(Quantifier.Forall, generators, make TBool isReached))
+
+    probesOf program
+    |> Option.filter (fun _ -> space.Ending.IsExhausted && not space.Reached.IsEmpty)
+    |> Option.map invariant
+
 /// The program with this property alone.
 let checking (property: Property) (program: Program) : Program =
     { program with

@@ -30,6 +30,8 @@ type Space =
     {
         /// each with the length of a shortest run to it
         Reached: Map<Valuation, int>
+        /// the same for the states in which the START, if there is one, is complete
+        AfterStart: Map<Valuation, int>
         Ending: Ending
         /// counted as the checker counts
         States: int64
@@ -54,7 +56,8 @@ let probesOf (program: Program) : (Generator list * Expr list) option =
                  _) when p.Name = "Probes" -> Some(List.choose generator qs, items)
         | _ -> None)
 
-let private valuations (started: Start.Started) : State -> Valuation seq =
+/// The values of the probes in a state, one for each choice of the nodes that they are about.
+let valuations (started: Start.Started) : State -> Valuation seq =
     let program = started.World.Program
 
     match program.Properties |> List.tryFind (fun p -> p.Name = "Probes") with
@@ -92,12 +95,16 @@ let private hasLargeIntake (started: Start.Started) : bool =
            :: List.map (fun (t: Plan.TransitionPlan) -> t.Intake) node.Transitions
            |> List.exists (fun records -> Seq.sumBy (lies node) records > 8))
 
-let private search (limit: int) (started: Start.Started) (placements: (Value * Value) list) : Space =
+let private search
+    (valuationsOf: State -> Valuation seq)
+    (limit: int)
+    (started: Start.Started)
+    (placements: (Value * Value) list)
+    : Space =
     let world = started.World
     let machine = Machine started
     let within = bound started (Start.context started)
-    let valuationsOf = valuations started
-    let reached = Dictionary<Valuation, int>()
+    let reached, afterStart = Dictionary<Valuation, int>(), Dictionary<Valuation, int>()
     let seen, counted = HashSet<uint64>(), HashSet<uint64>()
     let queue = Queue<State * int>()
     let isCut = ref false
@@ -108,6 +115,9 @@ let private search (limit: int) (started: Start.Started) (placements: (Value * V
         if seen.Add(fingerprint state) then
             for valuation in valuationsOf state do
                 reached.TryAdd(valuation, depth) |> ignore
+
+                if not (isInOpening world state) then
+                    afterStart.TryAdd(valuation, depth) |> ignore
 
             match within (Plain state) with
             | Truth.True ->
@@ -149,13 +159,19 @@ let private search (limit: int) (started: Start.Started) (placements: (Value * V
 
     {
         Reached = reached |> Seq.map (|KeyValue|) |> Map.ofSeq
+        AfterStart = afterStart |> Seq.map (|KeyValue|) |> Map.ofSeq
         Ending = ending
         States = counted.Count
         IsCut = isCut.Value
     }
 
-/// Searches up to `limit` states of the program's MODEL. None if the MODEL is ill-formed, or plainly too large.
-let explore (observe: Expr -> (Value -> unit) option) (limit: int) (plan: Plan.Plan) : Space option =
+/// As `explore`, with something other than the probes' values to record about each state.
+let exploreFor
+    (recorded: Start.Started -> State -> Valuation seq)
+    (observe: Expr -> (Value -> unit) option)
+    (limit: int)
+    (plan: Plan.Plan)
+    : Space option =
     try
         match
             (if plan.Problems.IsEmpty then
@@ -164,8 +180,14 @@ let explore (observe: Expr -> (Value -> unit) option) (limit: int) (plan: Plan.P
                  Error [])
         with
         | Ok started when (Start.assumptions started).IsEmpty && not (hasLargeIntake started) ->
-            Start.placements started |> Result.toOption |> Option.map (search limit started)
+            Start.placements started
+            |> Result.toOption
+            |> Option.map (search (recorded started) limit started)
         | _ -> None
     with
     | TooLarge _
     | NoValue _ -> None
+
+/// Searches up to `limit` states of the program's MODEL. None if the MODEL is ill-formed, or plainly too large.
+let explore (observe: Expr -> (Value -> unit) option) (limit: int) (plan: Plan.Plan) : Space option =
+    exploreFor valuations observe limit plan

@@ -1,6 +1,7 @@
 /// Oracles for temporal properties: reductions on and off, the coarse machine, limits and rewrites.
 module internal Mommie.Soundness.Tests.Oracles.Liveness
 
+open System.Collections.Generic
 open System.Runtime.CompilerServices
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
@@ -80,38 +81,88 @@ let private limited (subject: Subject) (answer: Temporal.Answer) : Verdict optio
 let private coarse (subject: Subject) (_: Temporal.Answer) : Verdict option =
     Some (Stages.coarsely (options allReductions variantStates) (planOf allReductions subject.Program)).Verdict
 
-/// An action that is due but has no step makes every run unfair, and every property hold. TIMELY removes steps on purpose.
+/// The states that the edges lead to from a state, itself included.
+let private reachable (follows: Graph.Edge -> bool) (graph: Graph.Graph) (first: int) : HashSet<int> =
+    let found, waiting = HashSet [ first ], Stack [ first ]
+
+    while waiting.Count > 0 do
+        for edge in graph.Edges[waiting.Pop()] do
+            if follows edge && found.Add edge.Target then
+                waiting.Push edge.Target
+
+    found
+
+/// The states in which a fair run can stay: their component takes every action that is due in all of its states.
+let private fairStates (graph: Graph.Graph) : int[] =
+    let onwards =
+        Array.init graph.States.Length (reachable (fun edge -> not edge.Untimely) graph)
+
+    let isFair (members: int[]) : bool =
+        let inside = HashSet members
+
+        let isTaken (duty: int) : bool =
+            members
+            |> Seq.collect (Array.get graph.Edges)
+            |> Seq.exists (fun edge -> edge.Does = duty && not edge.Untimely && inside.Contains edge.Target)
+
+        members
+        |> Seq.map (fun state -> set graph.Owed[state])
+        |> Set.intersectMany
+        |> Set.forall isTaken
+
+    [| 0 .. graph.States.Length - 1 |]
+    |> Array.groupBy (fun state ->
+        onwards[state]
+        |> Seq.filter (fun other -> onwards[other].Contains state)
+        |> Seq.min)
+    |> Array.map snd
+    |> Array.filter isFair
+    |> Array.concat
+
+/// Without these two conditions, runs would be unfair by construction, and properties would hold vacuously. Both concern the
+/// states after the START, whose script removes steps. So does TIMELY, but only of its timeouts.
+let private fairnessIsFeasible (world: World.World) (graph: Graph.Graph) : Outcome =
+    let isTimeout (duty: Live.Duty) : bool =
+        duty.Kind.IsTransition
+        && Timeouts.isTimely world.Plan world.Instances[duty.Instance].Plan.Transitions[duty.Transition].Transition
+
+    let isStuck (state: int) : bool =
+        graph.Owed[state]
+        |> Array.exists (fun duty ->
+            not (isTimeout graph.Duties[duty])
+            && graph.Edges[state] |> Array.forall (fun edge -> edge.Does <> duty))
+
+    let afterStart =
+        [ 0 .. graph.States.Length - 1 ]
+        |> List.filter (fun state -> not (World.isInOpening world graph.States[state]))
+
+    let fair = fairStates graph
+
+    if List.exists isStuck afterStart then
+        Outcome.Differs "a due action has no step"
+    elif
+        afterStart
+        |> List.forall (fun state -> (reachable (fun _ -> true) graph state).Overlaps fair)
+    then
+        Outcome.Agrees
+    else
+        Outcome.Differs "a run cannot be continued fairly"
+
 let private dueActionsHaveSteps (subject: Subject) : Outcome =
-    let inGraph (graph: Graph.Graph) : Outcome =
-        let isStuck (edges: Graph.Edge[]) (due: int[]) : bool =
-            due
-            |> Array.exists (fun duty -> edges |> Array.forall (fun edge -> edge.Does <> duty))
-
-        if graph.Cut || graph.Stopped.IsSome then
-            Outcome.Skipped
-        elif Array.exists2 isStuck graph.Edges graph.Owed then
-            Outcome.Differs "a due action has no step"
-        else
-            Outcome.Agrees
-
     let inMachine (started: Start.Started) : Outcome =
         Start.placements started
         |> Result.defaultValue []
-        |> List.map (Graph.explore (fun _ -> false) defaults variantStates started >> inGraph)
+        |> List.map (Graph.explore (fun _ -> false) defaults variantStates started)
+        |> List.filter (fun graph -> not graph.Cut && graph.Stopped.IsNone)
+        |> List.map (fairnessIsFeasible started.World)
         |> combine
 
-    if
-        (answerOf subject).IsNone
-        || subject.Model.Timely.IsSome
-        || subject.Model.Opening.IsSome
-    then
-        Outcome.Skipped
-    else
-        within (fun _ -> None) (CoarsePlan.make (planOf allReductions subject.Program)) inMachine
-        |> Option.defaultValue Outcome.Skipped
+    answerOf subject
+    |> Option.bind (fun _ -> within (fun _ -> None) (CoarsePlan.make (planOf allReductions subject.Program)) inMachine)
+    |> Option.defaultValue Outcome.Skipped
 
-/// Every run can be continued fairly, so `ALWAYS i` holds exactly if `i` is an invariant. Side condition: no TIMELY, no START
-/// and no cut by BOUND, which remove steps.
+/// An invariant that holds also holds as `ALWAYS i`. A violation after the START can be continued fairly, so it violates
+/// `ALWAYS i` too, unless TIMELY or a cut by BOUND removes steps.
 let private invariantAsProperty (subject: Subject) : Outcome =
     let compare (claim: CloseCalls.Claim) : Outcome =
         let always =
@@ -123,15 +174,42 @@ let private invariantAsProperty (subject: Subject) : Outcome =
         verdictOf (live allReductions subject.Program subject.Model always)
         |> Option.fold (fun _ -> expect (Show.expr subject.Program always.Formula) claim.Holds) Outcome.Skipped
 
-    if
-        (answerOf subject).IsNone
-        || subject.Model.Timely.IsSome
-        || subject.Model.Opening.IsSome
-        || subject.Space.IsCut
-    then
+    let space = subject.Space
+
+    let violated () : CloseCalls.Claim option =
+        if subject.Model.Timely.IsSome || space.IsCut || space.AfterStart.IsEmpty then
+            None
+        else
+            CloseCalls.derive
+                subject.Program
+                { space with
+                    Reached = space.AfterStart
+                }
+            |> List.tryFind (fun claim -> not claim.Holds)
+
+    if (answerOf subject).IsNone then
         Outcome.Skipped
     else
-        subject.Claims |> List.distinctBy _.Holds |> List.map compare |> combine
+        List.choose
+            id
+            [
+                List.tryFind (fun (claim: CloseCalls.Claim) -> claim.Holds) subject.Claims
+                violated ()
+            ]
+        |> List.map compare
+        |> combine
+
+/// `EVENTUALLY FALSE` holds only if there is no fair run, and then so does every property.
+let private hasFairRun (applies: Model -> bool) (subject: Subject) : Outcome =
+    let never = Editing.make TBool (Eventually(Editing.make TBool (BoolLiteral false)))
+
+    if subject.Space.Ending.IsExhausted && applies subject.Model then
+        expect "EVENTUALLY FALSE" false (verify (withTemporal never subject.Program)).Verdict
+    else
+        Outcome.Skipped
+
+let private removesSteps (model: Model) : bool =
+    model.Timely.IsSome || model.Opening.IsSome
 
 let private afterRewrite (rewrite: Rewrites.Rewrite) (subject: Subject) (answer: Temporal.Answer) : Verdict option =
     if rewrite.Effect.IsSame || rewrite.Effect.IsNarrower && answer.Verdict.IsHolds then
@@ -139,7 +217,7 @@ let private afterRewrite (rewrite: Rewrites.Rewrite) (subject: Subject) (answer:
     else
         None
 
-/// The oracles that every program with a temporal property goes through.
+/// The oracles for liveness. All but those for `EVENTUALLY FALSE` need a program with a temporal property.
 let oracles: Oracle list =
     [
         yield 2, "deliver off", against (without [ Reduction.Deliver ])
@@ -152,5 +230,7 @@ let oracles: Oracle list =
         for rewrite in Rewrites.all do
             if rewrite.Effect.IsSame || rewrite.Effect.IsNarrower then
                 yield rewrite.Period, rewrite.Name, against (afterRewrite rewrite)
+        yield 1, "EVENTUALLY FALSE with START or TIMELY", hasFairRun removesSteps
+        yield 8, "EVENTUALLY FALSE otherwise", hasFairRun (removesSteps >> not)
     ]
     |> List.map (fun (period, name, compare) -> oracle period ("liveness: " + name) compare)

@@ -1,6 +1,7 @@
 /// A generated program under comparison, and what an oracle reports about it.
 module internal Mommie.Soundness.Tests.Oracles.Subject
 
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Checking.Result
@@ -11,6 +12,9 @@ open Mommie.Soundness.Tests.Exploration
 /// A program whose state space is small enough to compare.
 type Subject =
     {
+        /// as it was generated
+        Written: Program
+        /// with its START resolved, and with SEQ and DEPTH stated
         Program: Program
         /// with the state reductions on; exhausted, or ended by an error
         Space: Space
@@ -94,12 +98,90 @@ let subjectStates: int = 200
 /// The most states of a search that is compared with a subject's.
 let variantStates: int = 400
 
+/// Runs the checker within a budget, beyond which its verdict is undecided.
+let budgeted (check: Options -> 'a) : 'a =
+    use deadline =
+        new System.Threading.CancellationTokenSource(System.TimeSpan.FromSeconds 1.0)
+
+    check
+        { defaults with
+            Cancel = deadline.Token
+            MaxStates = Some(int64 variantStates)
+            MaxEffort = 100L * int64 variantStates
+            Memory = Some(1L <<< 30)
+        }
+
+/// What `verify` reports about the program's invariants and temporal property.
+let verify (program: Program) : ModelResult =
+    budgeted (fun options -> Mommie.Checking.Checker.check options program program.Models.Head)
+
+/// The program with the formula as the only temporal property that it checks. It has the fairness of the program's own,
+/// which stays unchecked since its strings count. Without one, the durations are FAIR.
+let withTemporal (formula: Expr) (program: Program) : Program =
+    let own = program.Properties |> List.tryFind (fun p -> not p.IsInvariant)
+
+    let property: Property =
+        {
+            Name = "Temporal"
+            IsInvariant = false
+            Formula = formula
+            Fair = own |> Option.fold (fun _ p -> p.Fair) program.Durations
+            Timely = own |> Option.fold (fun _ p -> p.Timely) []
+            Doc = []
+            Span = formula.Span
+        }
+
+    let model = program.Models.Head
+    let invariants = program.Properties |> List.filter _.IsInvariant |> List.map _.Name
+
+    { program with
+        Properties = program.Properties @ [ property ]
+        Models =
+            [
+                { model with
+                    Check = invariants @ [ property.Name ]
+                }
+            ]
+    }
+
+/// The plan for the invariants of the program's MODEL.
+let safetyPlan (reductions: Set<Plan.Reduction>) (program: Program) : Plan.Plan =
+    Plan.make reductions program program.Models.Head
+
+/// The machine of the program's MODEL with these reductions. None if the MODEL is ill-formed.
+let startOf (reductions: Set<Plan.Reduction>) (program: Program) : Start.Started option =
+    Some(safetyPlan reductions program)
+    |> Option.filter _.Problems.IsEmpty
+    |> Option.bind (Start.start >> Result.toOption)
+
+/// The program with the narrowest defaults of SEQ and DEPTH written into its MODEL. A default depends on the reductions and
+/// on the whole program, so most oracles would otherwise compare different MODELs.
+let private withLimits (program: Program) : Program option =
+    let model = program.Models.Head
+
+    let stating (started: Start.Started) : Program =
+        let limit (value: int) : Expr option =
+            Some(Editing.make Types.TInt (IntLiteral(int64 value)))
+
+        let stated =
+            { model with
+                Longest = model.Longest |> Option.orElse (limit started.World.Longest)
+                Deepest = model.Deepest |> Option.orElse (limit started.World.Deepest)
+            }
+
+        { program with Models = [ stated ] }
+
+    if model.Longest.IsSome && model.Deepest.IsSome then
+        Some program
+    else
+        startOf Set.empty program |> Option.map stating
+
 /// The program with its START resolved. None if that is undecided, or if even the search without it takes too much work.
 let private resolved (program: Program) : Program option =
     let model = program.Models.Head
 
     let isFeasible () : bool =
-        Plan.make (Plan.stateReductions.Remove Plan.Sinks) program model
+        safetyPlan (Plan.stateReductions.Remove Plan.Sinks) program
         |> explore (fun _ -> None) subjectStates
         |> Option.exists (_.Ending.IsTooMuchWork >> not)
 
@@ -122,14 +204,15 @@ let private resolved (program: Program) : Program option =
     else
         None
 
-let private subjectOf (program: Program) : Subject option =
+let private subjectOf (written: Program) (program: Program) : Subject option =
     let recorder = Coverage.Recorder()
 
-    Plan.make Plan.stateReductions program program.Models.Head
+    safetyPlan Plan.stateReductions program
     |> explore recorder.Observe subjectStates
     |> Option.filter (fun space -> space.States > 0L && (space.Ending.IsExhausted || space.Ending.IsFailed))
     |> Option.map (fun space ->
         {
+            Written = written
             Program = program
             Space = space
             Claims =
@@ -142,4 +225,4 @@ let private subjectOf (program: Program) : Subject option =
 
 /// The program as a subject, unless it is ill-formed or too large.
 let ofProgram (program: Program) : Subject option =
-    Option.bind subjectOf (resolved program)
+    withLimits program |> Option.bind resolved |> Option.bind (subjectOf program)
