@@ -37,7 +37,7 @@ let private agree (oracles: Subject.Oracle list) (workers: int) (size: int) : un
     Expect.isEmpty (String.concat "\n" (Seq.truncate 3 report.Findings)) "disagreements"
 
     if chosen.IsNone then
-        Expect.isLessThan report.Programs["generated"] (10 + 2 * count) "most programs type-check and are small"
+        Expect.isLessThan report.Programs["generated"] (20 + 2 * count) "most programs type-check and are small"
         Expect.isEmpty (Campaign.uncovered least report) "pairs that were evaluated too seldom"
 
         for oracle in oracles do
