@@ -8,6 +8,7 @@ open Mommie.Core.Semantics.Plan
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Start
+open Mommie.Core.Semantics.ResolvedModel
 open Mommie.Checking.Runs
 open Mommie.Checking.Reporting
 open Mommie.Checking.Reporting.Findings
@@ -20,10 +21,14 @@ let internal names (reductions: Set<Reduction>) =
     |> List.filter (fun (r, _) -> reductions.Contains r)
     |> List.map snd
 
-let private nothing (options: Options) (plan: Plan) reason diagnostics : ModelResult =
+/// The restrictions of a search with this plan, and of the other checks that the options ask for.
+let private boundLines (options: Options) (resolved: ResolvedModel) (plan: Plan) : BoundLines.Lines =
+    BoundLines.describe resolved plan (if options.SafetyOnly then [] else resolved.OtherChecks)
+
+let private nothing (options: Options) (plan: Plan) (lines: BoundLines.Lines) (refusal: Refusal) : ModelResult =
     {
         Name = plan.Model.Name
-        Verdict = Verdict.Undecided reason
+        Verdict = Verdict.Undecided refusal.Reason
         Manner = options.Manner
         Walked = None
         Checked = []
@@ -32,8 +37,8 @@ let private nothing (options: Options) (plan: Plan) reason diagnostics : ModelRe
         LivenessStates = None
         Depth = 0
         Reductions = names options.Reductions
-        Bounds = (plan.Limits |> List.map _.Text) @ plan.Bounds
-        Limits = plan.Limits
+        Bounds = lines.All
+        Limits = lines.Limits
         Coverage = []
         Violation = None
         ByWalk = false
@@ -41,7 +46,7 @@ let private nothing (options: Options) (plan: Plan) reason diagnostics : ModelRe
         Spent = []
         Explosion = None
         CollisionProbability = 0.0
-        Diagnostics = diagnostics
+        Diagnostics = refusal.Errors
     }
 
 /// The result for a run to a fault that was found by a walk outside `check`.
@@ -54,7 +59,13 @@ let internal ofRun (started: Started) (fault: Fault) (run: Trace.Trace * State *
             Reductions = plan.Reductions
         }
 
-    { nothing options plan "" (complaint plan.Model found :: unordered plan.Program found) with
+    let told: Refusal =
+        {
+            Reason = ""
+            Errors = complaint plan.Model found :: unordered plan.Program found
+        }
+
+    { nothing options plan (BoundLines.describe (ResolvedModel(plan.Program, plan.Model)) plan []) told with
         Verdict = Verdict.Violated
         Checked = plan.Invariants |> List.map _.Name
         Depth = found.Trace.Steps.Length
@@ -62,18 +73,25 @@ let internal ofRun (started: Started) (fault: Fault) (run: Trace.Trace * State *
         ByWalk = true
     }
 
+/// Why nothing can hold in a MODEL whose START was not resolved for every placement of faults.
+let internal unresolved (model: Model) : string option =
+    Mommie.Core.Model.Openings.resolution model
+    |> Option.bind _.CutShort
+    |> Option.map (fun why -> "START is undecided for some placement of faults: " + why)
+
 /// Searches the states, then decides the temporal properties, and reports both.
 let private explored
     (options: Options)
-    (written: Program)
+    (resolved: ResolvedModel)
     (started: Started)
     (placements: (Value.Value * Value.Value) list)
     : ModelResult =
+    let written = resolved.Program
     let world = started.World
     let plan = world.Plan
     let model = plan.Model
     let simulated = options.Manner.IsSimulation
-    let outcome = Search.SafetySearch.search options written started placements
+    let outcome = Search.SafetySearch.search options resolved started placements
     let e, violation, walked = outcome.Explored, outcome.Violation, outcome.Walked
 
     // Temporal properties only where the invariants, evaluations and ASSERTs left nothing to say.
@@ -85,33 +103,33 @@ let private explored
         elif e.Stopped.IsSome || simulated || options.SafetyOnly then
             []
         else
-            plan.Temporal
-            |> List.map (fun p -> p, Liveness.Stages.check options written world.Model p)
+            plan.Temporal |> List.map (fun p -> p, Liveness.Stages.check options resolved p)
 
     let violation =
         violation |> Option.orElse (answers |> List.tryPick (fun (_, a) -> a.Violation))
 
-    let covered = coverage plan e
-    let limits = plan.Limits @ world.Limits
+    let covered =
+        if not answers.IsEmpty && answers |> List.forall (fun (_, a) -> a.Verdict.IsHolds) then
+            coverage plan e @ coverageOfSinks written plan (List.map snd answers)
+        else
+            coverage plan e
+
+    let lines = boundLines options resolved plan
 
     let complete =
         not simulated
         && e.Stopped.IsNone
         && (violation.IsNone || options.ContinueAfterViolation)
 
-    let empty = unchecked written plan
-
-    let unresolved =
-        Mommie.Core.Model.Openings.resolution model
-        |> Option.bind _.CutShort
-        |> Option.map (fun why -> "START is undecided for some placement of faults: " + why)
+    let empty = unchecked resolved
 
     let verdict =
-        match violation, Option.orElse unresolved e.Stopped with
+        match violation, Option.orElse (unresolved model) e.Stopped with
         | Some _, _ -> Verdict.Violated
         | None, Some reason -> Verdict.Undecided reason
         | None, None when simulated -> Verdict.Undecided(walksOnly e)
         | None, None when e.Distinct = 0L -> Verdict.Undecided "no initial state is within BOUND"
+        | None, None when not e.Completed -> Verdict.Undecided "no run completes its START"
         | None, None when not empty.IsEmpty -> Verdict.Undecided "the MODEL checks no property"
         | None, None ->
             answers
@@ -124,9 +142,15 @@ let private explored
 
     let unmet =
         if verdict = Verdict.Holds && not options.SafetyOnly then
-            e.Unmet
+            // A PROPERTY reads the lies that *sinks* leaves out.
+            let whole =
+                match plan.Temporal with
+                | p :: _ when plan.Byzantine -> again (resolved.Plan(Check.Property p, options.Reductions))
+                | _ -> started
+
+            e.Unmet.Value
             @ (answers |> List.collect (fun (_, a) -> a.Unmet))
-            @ Search.EmptyLies.find started placements
+            @ Search.EmptyLies.find whole placements
         else
             []
 
@@ -169,10 +193,9 @@ let private explored
             |> List.tryPick (fun (_, a) -> Some a.States |> Option.filter (fun states -> states > 0L))
         Depth = e.Depth
         Reductions = names outcome.Reductions
-        Limits = limits
+        Limits = lines.Limits
         Bounds =
-            (limits |> List.map _.Text)
-            @ plan.Bounds
+            lines.All
             @ (if e.Cut then
                    [ "BOUND cut: states outside were checked but not explored" ]
                else
@@ -218,70 +241,76 @@ let private explored
             )
     }
 
-/// Checks one MODEL of a typed program. Never raises on account of the program.
-let check (options: Options) (program: Program) (model: Model) : ModelResult =
-    let model, _ = Scenarios.Resolving.resolve options program model
-    let plan = Plan.make options.Reductions program model
+/// The result with its violation, if `replay` accepts that. Otherwise it is undecided, and says that the checker has a bug.
+let internal confirmed (resolved: ResolvedModel) (result: ModelResult) : ModelResult =
+    result.Violation
+    |> Option.map (Recording.ofViolation "" "" resolved.Program resolved.Model result)
+    |> Option.bind (Replay.objection resolved)
+    |> Option.map (Refusals.unreplayable resolved.Model)
+    |> Option.fold
+        (fun _ refusal ->
+            { result with
+                Verdict = Verdict.Undecided refusal.Reason
+                Violation = None
+                Diagnostics = refusal.Errors
+            })
+        result
+
+let private cannotResume (options: Options) (model: Model) (reason: string) : Refusal =
+    {
+        Reason = "the checkpoint cannot be resumed"
+        Errors =
+            [
+                Diagnostic.error
+                    "MOM4030"
+                    model.Span
+                    $"""MODEL {model.Name} cannot resume from {Option.defaultValue "" options.Resume}: {reason}"""
+                |> Diagnostic.withMend
+                    "Resume with the program, MODEL and options that the checkpoint was made with, or start again without --resume."
+            ]
+    }
+
+/// Searches the machine of the invariants or of a REACHABLE. A violation has yet to be `confirmed`.
+let internal search (options: Options) (resolved: ResolvedModel) (check: Check) : ModelResult =
+    let plan = resolved.Plan(check, options.Reductions)
 
     let options =
         { options with
             Reductions = Set.intersect options.Reductions plan.Reductions
         }
 
-    let resolution = Mommie.Core.Model.Openings.resolution model
-
-    if not plan.Problems.IsEmpty then
-        nothing options plan (Plan.hinders plan) plan.Problems
-    elif resolution |> Option.exists _.Scripts.IsEmpty then
-        nothing options plan "no match of its START was found" []
-    else
+    let outcome =
         try
-            match start plan with
-            | Error problems -> nothing options plan "a constant is undefined" problems
-            | Ok started ->
+            Refusals.guarded resolved plan (fun started placements ->
                 started.World.Left <- options.MaxEffort
+                explored options resolved started placements)
+        with Search.BreadthFirst.CannotResume reason ->
+            Error(cannotResume options resolved.Model reason)
 
-                match assumptions started with
-                | [] ->
-                    match placements started with
-                    | Ok placements -> explored options program started placements
-                    | Error d -> nothing options plan "FAULTY is not allowed by FAULTS" [ d ]
-                | wrong -> nothing options plan "an ASSUME is false" wrong
-        with
-        | Interrupted -> nothing options plan "cancelled" []
-        | TooLarge message ->
-            nothing
-                options
-                plan
-                "a universe is too large"
-                [
-                    Diagnostic.error "MOM4011" model.Span (sprintf "MODEL %s: %s" model.Name message)
-                    |> Diagnostic.withMend "Make the MODEL smaller, or restrict what Byzantine nodes say with LIES."
-                ]
-        | Search.BreadthFirst.CannotResume reason ->
-            let path = Option.defaultValue "" options.Resume
+    outcome
+    |> Result.defaultWith (fun refusal -> nothing options plan (boundLines options resolved plan) refusal)
 
-            nothing
-                options
-                plan
-                "the checkpoint cannot be resumed"
-                [
-                    Diagnostic.error
-                        "MOM4030"
-                        model.Span
-                        (sprintf "MODEL %s cannot resume from %s: %s" model.Name path reason)
-                    |> Diagnostic.withMend
-                        "Resume with the program, MODEL and options that the checkpoint was made with, or start again without --resume."
-                ]
-        | NoValue(span, message, kind) ->
-            nothing
-                options
-                plan
-                "an expression that the MODEL needs is undefined"
-                [
-                    Diagnostic.error "MOM4003" span (sprintf "in MODEL %s: %s" model.Name message)
-                    |> Mending.withFix kind
-                ]
+/// The result of a MODEL that `check` refuses before its first step. Its START must be resolved.
+let refusal (options: Options) (resolved: ResolvedModel) : ModelResult option =
+    let plan = resolved.Plan(Check.Invariants, options.Reductions)
+
+    let prepare (started: Started) (placements: (Value.Value * Value.Value) list) : unit =
+        Step.Machine started |> ignore
+
+        initial started placements (fun _ ->
+            if options.Cancel.IsCancellationRequested then
+                raise Interrupted)
+
+    match Refusals.guarded resolved plan prepare with
+    | Ok() -> None
+    | Error refusal -> Some(nothing options plan (boundLines options resolved plan) refusal)
+
+/// Checks one MODEL of a typed program. Never raises on account of the program.
+let check (options: Options) (program: Program) (model: Model) : ModelResult =
+    let resolved =
+        ResolvedModel(program, fst (Scenarios.Resolving.resolve options program model))
+
+    search options resolved Check.Invariants |> confirmed resolved
 
 /// Checks every MODEL of a program, in the order of the declarations.
 let checkAll (options: Options) (program: Program) : ModelResult list =

@@ -28,7 +28,7 @@ let private unbounded (model: Model) : Model =
         ExternFree = true
         Faulty = None
         Lies = []
-        MostRestarts = None
+        MostRestarts = Some(Mommie.Core.Model.Editing.make TInt (IntLiteral System.Int64.MaxValue))
         MostDuplicates = None
         Opening = None
     }
@@ -587,7 +587,7 @@ let replay
             []
 
     let plan =
-        Plan.make Set.empty { program with Restarts = restarts } (unbounded model)
+        ResolvedModel.planOf ResolvedModel.Check.Runs Set.empty { program with Restarts = restarts } (unbounded model)
 
     if not plan.Problems.IsEmpty then
         Error plan.Problems
@@ -596,7 +596,6 @@ let replay
         | Error problems -> Error problems
         | Ok started ->
             started.Compiler.OneLieForAll <- false
-            started.World.MostRestarts <- System.Int64.MaxValue
 
             match placements started with
             | Error d -> Error [ d ]

@@ -6,6 +6,7 @@ open System.Collections.Generic
 open Mommie.Core.Text
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
+open Mommie.Core.Semantics.ResolvedModel
 open Mommie.Core.Semantics.TraceValue
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
@@ -235,46 +236,61 @@ let private run (started: Started) placements (recording: Recording) : Outcome =
     | Error refusal -> Outcome.Refused refusal
     | Ok states -> go 0 states
 
-/// A trace about a REACHABLE, as one about the invariant that it negates. Any other is unchanged.
-let private asCounterexample (program: Program) (recording: Recording) : Program * Recording =
-    [
-        for v in Option.toList recording.Violated do
-            for model in program.Models |> List.filter (fun m -> m.Name = recording.Model) do
-                for goal in Negation.goalsOf program model |> List.filter (fun g -> g.Name = v.Property) do
-                    let kind = if v.Kind = "witness" then "invariant" else v.Kind
-
-                    if v.Kind = "witness" || v.Kind = "evaluation" then
-                        fst (Negation.ofReachable program model goal),
-                        { recording with
-                            Violated = Some { v with Kind = kind }
-                        }
-    ]
-    |> List.tryHead
-    |> Option.defaultValue (program, recording)
-
-/// The program with the MODEL in which a trace about a SCENARIO was searched.
-let private asScenario (recording: Recording) (program: Program) : Program =
-    let searched (v: Violated) (model: Model) : Model =
-        List.map (fun (o: Opening) -> o.Scenario) (Option.toList model.Opening)
-        @ program.Scenarios
-        |> List.tryFind (fun s -> s.Title = v.Property && s.RunsIn = model.Name)
-        |> Option.fold Scenarios.Resolving.searched model
-
+/// The checks whose machine a finite trace may come from, the likeliest first. The search for a REACHABLE can meet an error too.
+let private sources (resolved: ResolvedModel) (recording: Recording) : Check list =
     match recording.Violated with
-    | Some v when v.Kind = "scenario" || v.Kind = "mismatch" ->
-        { program with
-            Models = List.map (searched v) program.Models
-        }
-    | _ -> program
+    | None -> [ Check.Invariants ]
+    | Some v ->
+        let named, others =
+            resolved.Goals |> List.partition (fun goal -> goal.Name = v.Property)
 
-/// Holds a trace against its program. The errors are of the program or MODEL, or say what of the trace's first line is not theirs.
-/// Beside it, of a run of real nodes that is accepted: what could fire next without a call and without waiting.
-let replayToEnd
+        match v.Kind, resolved.Scenarios |> List.tryFind (fun s -> s.Title = v.Property) with
+        | ("scenario" | "mismatch"), Some scenario -> [ Check.Scenario scenario ]
+        | "witness", _ when not named.IsEmpty -> List.map Check.Reachable named
+        | ("evaluation" | "assertion"), _ ->
+            List.map Check.Reachable named
+            @ Check.Invariants :: List.map Check.Reachable others
+        | _ -> [ Check.Invariants ]
+
+/// Replays a trace on the machine of one check. Raises `NoValue`, `TooLarge` and `Unsupported`.
+let private onMachine
+    (triesEveryLie: bool)
+    (plan: Plan.Plan)
+    (recording: Recording)
+    : Result<Outcome, Diagnostic list> =
+    // The machine of a REACHABLE has its negation as an invariant.
+    let claimed (v: Violated) : Violated =
+        if v.Kind = "witness" && plan.Goal.IsSome then
+            { v with Kind = "invariant" }
+        else
+            v
+
+    (if plan.Problems.IsEmpty then
+         start plan
+     else
+         Error plan.Problems)
+    |> Result.bind (fun started ->
+        started.Compiler.OneLieForAll <- not triesEveryLie
+
+        match placements started, recording.Trace.Cycle with
+        | Error d, _ -> Error [ d ]
+        | Ok placements, Some cycle ->
+            Liveness.Lasso.refusal started placements recording cycle
+            |> Option.fold (fun _ -> Outcome.Refused) Outcome.Accepted
+            |> Ok
+        | Ok placements, None ->
+            { recording with
+                Violated = Option.map claimed recording.Violated
+            }
+            |> run started placements
+            |> Ok)
+
+let private replayWith
+    (triesEveryLie: bool)
     (progress: int -> unit)
     (program: Program)
     (recording: Recording)
     : Result<Outcome * string list, Diagnostic list> =
-    let program, recording = asCounterexample (asScenario recording program) recording
     let model = program.Models |> List.tryFind (fun m -> m.Name = recording.Model)
 
     let reductions =
@@ -350,30 +366,51 @@ let replayToEnd
     | Some model when unknown.IsEmpty ->
         let reductions = reductions |> List.choose (snd >> Option.map fst) |> Set.ofList
 
-        let plan =
-            match property with
-            | Some p -> Plan.live reductions program model p
-            | None -> Plan.make reductions program model
+        let resolved = ResolvedModel(program, model)
 
-        if not plan.Problems.IsEmpty then
-            Error plan.Problems
-        else
-            guarded model (fun () ->
-                match start plan with
-                | Error problems -> Error problems
-                | Ok started ->
-                    started.Compiler.OneLieForAll <- false
+        let outcomes =
+            property
+            |> Option.fold (fun _ p -> [ Check.Property p ]) (sources resolved recording)
+            |> Seq.map (fun check ->
+                guarded model (fun () ->
+                    onMachine triesEveryLie (resolved.Plan(check, reductions)) recording
+                    |> Result.map (fun outcome -> outcome, [])))
+            |> Seq.cache
 
-                    match placements started with
-                    | Error d -> Error [ d ]
-                    | Ok placements ->
-                        match recording.Trace.Cycle with
-                        | Some cycle ->
-                            match Liveness.Lasso.refusal started placements recording cycle with
-                            | Some refusal -> Ok(Outcome.Refused refusal, [])
-                            | None -> Ok(Outcome.Accepted, [])
-                        | None -> Ok(run started placements recording, []))
+        outcomes
+        |> Seq.tryFind (Result.exists (fun (outcome, _) -> outcome.IsAccepted))
+        |> Option.defaultValue (Seq.head outcomes)
     | _ -> Error unknown
+
+/// Holds a trace against its program. The errors are of the program or MODEL, or say what of the trace's first line is not theirs.
+/// Beside it, of a run of real nodes that is accepted: what could fire next without a call and without waiting.
+let replayToEnd
+    (progress: int -> unit)
+    (program: Program)
+    (recording: Recording)
+    : Result<Outcome * string list, Diagnostic list> =
+    replayWith true progress program recording
+
+/// Why `replay` would refuse a run that a search of the MODEL has found; None if it would accept it.
+let internal objection (resolved: ResolvedModel) (recording: Recording) : string option =
+    let asWritten =
+        { resolved.Model with
+            Opening = resolved.Model.Opening |> Option.map (fun o -> { o with Resolved = None })
+        }
+
+    let attempt (triesEveryLie: bool) : string option =
+        let program =
+            { resolved.Program with
+                Models = [ asWritten ]
+            }
+
+        match replayWith triesEveryLie ignore program recording with
+        | Ok(Outcome.Accepted, _) -> None
+        | Ok(Outcome.Refused refusal, _) -> Some $"step {refusal.Step}: {refusal.Message}"
+        | Error errors -> Some errors.Head.Message
+
+    // A machine that lets one lie stand for its like has fewer steps, and is much faster. What it accepts, the other does too.
+    attempt false |> Option.bind (fun _ -> attempt true)
 
 /// Holds a trace against its program, as `replayToEnd`.
 let replay (program: Program) (recording: Recording) : Result<Outcome, Diagnostic list> =

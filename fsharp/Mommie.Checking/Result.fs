@@ -183,6 +183,15 @@ type UnmetKind =
     | Members
     /// LIES admits no record of the type `Text`; `Property` is "LIES"
     | Lies
+    /// the same, because a field's type has no values in the MODEL
+    | NoValues of fieldType: string
+
+    /// Whether it is about the fault model, not about a property.
+    member this.IsOfLies: bool =
+        match this with
+        | Lies
+        | NoValues _ -> true
+        | _ -> false
 
 /// Something that a property asks about, and that came up in no state.
 type Unmet =

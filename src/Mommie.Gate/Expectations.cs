@@ -37,6 +37,12 @@ internal static class Expectations
                 .ToList()
         );
 
+    /// <summary>The REACHABLEs and SCENARIOs of a MODEL for which no run was found.</summary>
+    internal static IEnumerable<Difference> Missed(ModelReport found) =>
+        found
+            .Reachable.Where(r => r.Witness is null)
+            .Select(r => new Difference(r.Diagnostic.Code, r.Diagnostic.Message, Place: r.Diagnostic.Span));
+
     /// <summary>What a MODEL gives otherwise than expected.</summary>
     internal static IEnumerable<Difference> Differences(ModelEntry expected, ModelReport found)
     {
@@ -58,8 +64,8 @@ internal static class Expectations
         // An undecided MODEL never passes, whatever a manifest says.
         if (found.Verdict == ModelVerdict.Undecided)
             yield return new("MOM8103", $"MODEL {found.Name}: undecided: {found.Reason}");
-        foreach (var missed in found.Reachable.Where(r => r.Witness is null))
-            yield return new(missed.Diagnostic.Code, missed.Diagnostic.Message, Place: missed.Diagnostic.Span);
+        foreach (var missed in Missed(found))
+            yield return missed;
         if (actual.Violated != expected.Violated)
             yield return new(
                 "MOM8103",

@@ -161,6 +161,7 @@ internal sealed class GateCheck(GateRun run)
         run.Lines.Add(
             $"  MODEL {expected.Name}: {(found is null ? "no violation" : $"{found} is violated")}, by walks"
         );
+        Add(path, Manifest.Present, report.Models.SelectMany(Expectations.Missed));
         if (found != expected.Violated)
             run.Find(
                 "MOM8103",

@@ -233,7 +233,7 @@ let private others: Test list =
             let typed = Programs.typed text |> Result.defaultWith failtest
 
             let plan =
-                Plan.live Plan.allReductions typed typed.Models.Head typed.Properties.Head
+                Mommie.Testing.Plans.live Plan.allReductions typed typed.Models.Head typed.Properties.Head
 
             Expect.equal
                 (Liveness.Stages.coarsely defaults plan).Verdict

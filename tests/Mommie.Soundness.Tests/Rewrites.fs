@@ -448,7 +448,7 @@ let private callIrrelevant (p: Program) : Program =
             ]
         | _ -> [ s ]
 
-    let plan = Plan.make Set.empty p p.Models.Head
+    let plan = Mommie.Testing.Plans.safety Set.empty p p.Models.Head
 
     let readsHistory (e: Extern) : bool =
         e.Kind.IsReads && not plan.Answers[e.Name].IsDefined
@@ -489,7 +489,7 @@ let private defineExterns (answer: bool) (p: Program) : Program =
 
         { m with Externs = m.Externs @ added }
 
-    let plan = Plan.make Set.empty p p.Models.Head
+    let plan = Mommie.Testing.Plans.safety Set.empty p p.Models.Head
 
     if
         plan.Chosen.IsEmpty
@@ -500,7 +500,7 @@ let private defineExterns (answer: bool) (p: Program) : Program =
         onModel define p
 
 let private withLies (change: Model -> Model) (p: Program) : Program =
-    if (Plan.make Set.empty p p.Models.Head).Limits.IsEmpty then
+    if (Mommie.Testing.Plans.safety Set.empty p p.Models.Head).Limits.IsEmpty then
         p
     else
         onModel change p

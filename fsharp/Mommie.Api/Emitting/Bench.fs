@@ -80,7 +80,10 @@ type Bench =
                     )
                 with
                 | Error problems -> refused problems
-                | Ok emitted when emitted.Models |> List.forall _.Plan.Live.IsSome ->
+                | Ok emitted when
+                    emitted.Models
+                    |> List.forall (fun m -> m.Plan.Invariants.IsEmpty && not m.Plan.Temporal.IsEmpty)
+                    ->
                     refused
                         [
                             Mommie.Core.Text.Diagnostic.warning

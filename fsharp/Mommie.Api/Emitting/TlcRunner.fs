@@ -70,20 +70,101 @@ type TlcNeeds =
         Works: bool
     }
 
+/// A MODEL whose START is resolved, before TLC runs.
+type internal PreparedModel =
+    {
+        Resolved: Semantics.ResolvedModel.ResolvedModel
+        Scenarios: ReachReport list
+        /// its result, if `verify` would refuse it too
+        Refused: Result.ModelResult option
+    }
+
 /// MODELs checked by TLC, reported in the program's terms.
 [<AbstractClass; Sealed>]
 type TlcRunner =
 
+    /// The report of one MODEL.
     static let run
-        (options: Invocation.TlcOptions)
-        (tools: Tools.Tools)
+        (tlc: Invocation.TlcOptions * Tools.Tools)
+        (embedded: Result.Options)
+        (source: SourceText)
+        (emitted: Tla.Emit.ModelEmission list)
+        (prepared: PreparedModel)
+        : ModelReport * Text.Diagnostic list =
+        let clock = Stopwatch.StartNew()
+        let resolved = prepared.Resolved
+
+        let own =
+            prepared.Refused
+            |> Option.defaultWith (fun () ->
+                emitted
+                |> List.filter (fun e -> e.Model = resolved.Model.Name)
+                |> Tlc.checkModel (fst tlc) (snd tlc))
+
+        let witnesses () : (Model.Tree.Reachable * Reachability.Answer) list =
+            [
+                for goal in resolved.Goals ->
+                    goal,
+                    (match own.Verdict with
+                     | Result.Verdict.Undecided why when prepared.Refused.IsSome -> Reachability.Answer.Undecided why
+                     | _ -> Witnesses.search tlc embedded source.Path resolved goal)
+            ]
+
+        let result, reachable = Reachables.run source witnesses resolved.Model own
+
+        { Convert.model source resolved.Program clock.Elapsed.TotalSeconds result with
+            Reachable = List.toArray (prepared.Scenarios @ reachable)
+        },
+        Conclusion.withoutVerdicts result.Diagnostics
+
+    /// Does what `verify` does before it searches a MODEL.
+    static let prepare
+        (embedded: Result.Options)
         (source: SourceText)
         (program: Model.Tree.Program)
-        (emitted: Tla.Emit.ModelEmission list)
-        =
-        let clock = Stopwatch.StartNew()
-        let result = Tlc.checkModel options tools emitted
-        Convert.model source program clock.Elapsed.TotalSeconds result, Conclusion.withoutVerdicts result.Diagnostics
+        (model: Model.Tree.Model)
+        : PreparedModel =
+        let opened, scenarios = Reachables.scenarios source embedded program model
+        let resolved = Semantics.ResolvedModel.ResolvedModel(program, opened)
+
+        {
+            Resolved = resolved
+            Scenarios = scenarios
+            Refused = Checker.refusal embedded resolved
+        }
+
+    /// The TLA+ of the MODELs that were not refused.
+    static let emit
+        (source: SourceText)
+        (program: Model.Tree.Program)
+        (prepared: PreparedModel list)
+        : Result<Tla.Emit.Emitted, Text.Diagnostic list> =
+        let accepted =
+            [
+                for p in prepared do
+                    if p.Refused.IsNone then
+                        p.Resolved.Model
+            ]
+
+        let opened (m: Model.Tree.Model) : Model.Tree.Model =
+            accepted
+            |> List.tryFind (fun other -> other.Name = m.Name)
+            |> Option.defaultValue m
+
+        if accepted.IsEmpty then
+            Ok
+                {
+                    Files = []
+                    Models = []
+                    Remarks = []
+                }
+        else
+            Tla.Emit.emit
+                { program with
+                    Models = List.map opened program.Models
+                }
+                [ for m in accepted -> m.Name ]
+                source.Path
 
     /// A port that nobody listens on now.
     static let free () =
@@ -171,28 +252,37 @@ type TlcRunner =
 
                 Conclusion.refused source loaded (loaded.Diagnostics @ [ broken ])
             | [], Ok tools ->
-                let emit () =
-                    Mommie.Checking.Scenarios.Resolving.emit cancel program (List.ofSeq options.Models) source.Path
+                let request = request options progress cancel
 
-                match Work.Until(cancel, emit) with
-                | Error problems -> Conclusion.refused source loaded (loaded.Diagnostics @ problems)
-                | Ok emitted ->
-                    let request = request options progress cancel
+                let embedded =
+                    { Result.defaults with
+                        Workers = defaultArg request.Workers Environment.ProcessorCount
+                        Program = source.Text
+                        Progress = request.Progress
+                        Cancel = cancel
+                    }
 
+                let prepareAll () =
+                    let prepared =
+                        program.Models
+                        |> List.filter (fun m -> options.Models.Count = 0 || Seq.contains m.Name options.Models)
+                        |> List.map (prepare embedded source program)
+
+                    prepared, emit source program prepared
+
+                match Work.Until(cancel, prepareAll) with
+                | _, Error problems -> Conclusion.refused source loaded (loaded.Diagnostics @ problems)
+                | prepared, Ok emitted ->
                     let models, found =
-                        emitted.Models
-                        |> List.groupBy _.Model
+                        prepared
                         |> List.filter (fun _ -> not cancel.IsCancellationRequested)
-                        |> List.map (snd >> run request tools source program)
+                        |> List.map (run (request, tools) embedded source emitted.Models)
                         |> List.unzip
 
                     Conclusion.report'
                         source
                         loaded
-                        (loaded.Diagnostics
-                         @ emitted.Remarks
-                         @ List.concat found
-                         @ Reachables.leftToVerify program)
+                        (loaded.Diagnostics @ emitted.Remarks @ List.concat found)
                         models
                         []
                         None

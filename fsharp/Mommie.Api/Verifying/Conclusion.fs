@@ -84,7 +84,10 @@ let report'
         |> List.fold max Verdict.Ok
 
     let told =
-        if nothing && induction.IsSome then
+        // An error already says why nothing was checked.
+        if List.exists Diagnostic.isError diagnostics then
+            diagnostics
+        elif nothing && induction.IsSome then
             diagnostics
             @ [
                 Diagnostic.warning "MOM8005" (Load.wholeFile source.Path) "the program has no INVARIANT to prove"

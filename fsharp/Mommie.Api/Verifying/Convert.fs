@@ -249,7 +249,7 @@ let private simulation (r: Result.ModelResult) : Simulation | null =
 
 /// How reports and manifests name something that a MODEL does not exercise.
 let unmet (u: Result.Unmet) : string =
-    if u.Kind.IsLies then
+    if u.Kind.IsOfLies then
         $"LIES {u.Text}"
     else
         $"{u.Property}: {u.Text}"

@@ -219,12 +219,15 @@ let private helps
 
         not (mentions s again.Spent)
 
-let private message (s: Result.Spent) : string =
+let private message (t: Transition) (s: Result.Spent) : string =
     match s.Cause with
     | Result.SpentCause.Record record ->
         $"{s.Transition} fires once, whatever the {record} says: another {record} would change the state, and is not used"
     | Result.SpentCause.Issuer record ->
         $"{s.Transition} fires once for equal {record} statements of all issuers: that of another issuer would change the state, and is not used"
+    | Result.SpentCause.State when not (instanceBinders t).IsEmpty ->
+        let names = instanceBinders t |> List.map _.Name |> String.concat ", "
+        $"{s.Transition} fires once for each value of {names}: it would change the state again with the same value, and does not"
     | Result.SpentCause.State ->
         $"{s.Transition} fires once at a node, for ever: it would change the state again, and does not"
     | Result.SpentCause.Reenabled ->
@@ -254,7 +257,7 @@ let warnings
         let node = program.Nodes |> List.find (fun n -> n.Role = s.Role)
         let t = node.Transitions |> List.find (fun t -> t.Name = s.Transition)
         let shownBy = searches |> List.tryFind (fun (_, r) -> mentions s r.Spent)
-        let warning = Diagnostic.warning "MOM4018" s.Span (message s)
+        let warning = Diagnostic.warning "MOM4018" s.Span (message t s)
 
         let picks = OneShots.discriminators node t |> List.choose (picking source.Text t)
 

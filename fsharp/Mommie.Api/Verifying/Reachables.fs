@@ -48,8 +48,7 @@ let private report
 /// A violation that one of these searches meets becomes the result.
 let run
     (source: SourceText)
-    (request: Result.Options)
-    (program: Program)
+    (search: unit -> (Reachable * Reachability.Answer) list)
     (model: Model)
     (result: Result.ModelResult)
     : Result.ModelResult * ReachReport list =
@@ -57,7 +56,7 @@ let run
         if result.Violation.IsSome || List.exists Diagnostic.isError result.Diagnostics then
             []
         else
-            Reachability.check request source.Path program model
+            search ()
 
     answers
     |> List.tryPick (fun (_, answer) ->
@@ -103,10 +102,3 @@ let scenarios
             if s.RunsIn = model.Name && opening |> Option.forall (fun o -> o.Title <> s.Title) then
                 ofScenario source s (Scenarios.Resolving.test request program model s)
     ]
-
-/// Says that TLC checks no REACHABLE and runs no SCENARIO as a test.
-let leftToVerify (program: Program) : Mommie.Core.Text.Diagnostic list =
-    [ for r in program.Reachables -> r.Name, r.Span ]
-    @ [ for s in program.Scenarios -> s.Title, s.DeclaredAt ]
-    |> List.map (fun (name, span) ->
-        Diagnostic.info "MOM4013" span $"TLC does not check {name}: run `mommie verify` for it")

@@ -27,7 +27,7 @@ let among (results: Result.ModelResult list) : string list =
     let unmet =
         results
         |> List.collect _.Unmet
-        |> List.filter (fun u -> u.Kind.IsLies || isUnmetEverywhere u)
+        |> List.filter (fun u -> u.Kind.IsOfLies || isUnmetEverywhere u)
         |> List.map Convert.unmet
         |> List.distinct
 

@@ -89,7 +89,9 @@ type Verifier =
         let model, scenarios = Reachables.scenarios source request program model
         let first = search.Invoke(request, program, model)
         let confirmed, crossCheck = CrossChecks.run options request program model first
-        let result, reachable = Reachables.run source request program model confirmed
+
+        let result, reachable =
+            Reachables.run source (fun () -> Reachability.check request source.Path program model) model confirmed
 
         let report =
             { Convert.model source program clock.Elapsed.TotalSeconds result with

@@ -12,7 +12,7 @@ let private ofNode (node: Instance) : (string * string * int) list =
     let qualify (name: string) : string = node.Plan.Node.Role + "." + name
 
     [
-        for i, variable in List.indexed node.Plan.Node.Variables do
+        for i, variable in Mommie.Checking.Runs.TraceBuilder.variablesOf node do
             "variable", qualify variable.Name, node.Base + i
         for i, input in List.indexed node.Plan.Inputs do
             "calls", qualify input, node.Calls[i]

@@ -192,7 +192,10 @@ let private oneInvariant (search: Search) : Suggestion option =
 
     plan.Invariants
     |> List.map (fun p ->
-        p.Name, omitted (Plan.make plan.Reductions search.Written { plan.Model with Check = [ p.Name ] }))
+        p.Name,
+        { plan.Model with Check = [ p.Name ] }
+        |> ResolvedModel.planOf ResolvedModel.Check.Invariants plan.Reductions search.Written
+        |> omitted)
     |> List.filter (fun (_, count) -> count > omitted plan)
     |> List.sortBy (fun (_, count) -> -count)
     |> List.tryHead

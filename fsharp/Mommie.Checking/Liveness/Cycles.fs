@@ -83,6 +83,45 @@ let private eachComponent
         if index[node] = -1 then
             visit node
 
+/// By state: whether a fair run passes through it. Such a run ends in a component of timely steps that does all that is due throughout it.
+let onFairRuns (graph: Graph) : bool[] =
+    let isFair = Array.create graph.States.Length false
+    let waiting = Stack<int>()
+
+    let timely (state: int) : List<Hop> =
+        List
+            [
+                for e in graph.Edges[state] do
+                    if not e.Untimely then
+                        { To = e.Target; Does = e.Does }
+            ]
+
+    let mark (state: int) : unit =
+        if not isFair[state] then
+            isFair[state] <- true
+            waiting.Push state
+
+    eachComponent graph.States.Length timely (seq { 0 .. graph.States.Length - 1 }) (fun inside ->
+        let due = HashSet graph.Owed[Seq.head inside]
+
+        for state in inside do
+            due.IntersectWith graph.Owed[state]
+            due.ExceptWith(timely state |> Seq.filter (_.To >> inside.Contains) |> Seq.map _.Does)
+
+        if due.Count = 0 then
+            Seq.iter mark inside)
+
+    let predecessors: int list[] = Array.create graph.States.Length []
+
+    for source, edges in Seq.indexed graph.Edges do
+        for e in edges do
+            predecessors[e.Target] <- source :: predecessors[e.Target]
+
+    while waiting.Count > 0 do
+        List.iter mark predecessors[waiting.Pop()]
+
+    isFair
+
 /// The shortest path of at least one hop inside a component, from a node to a hop that is wanted.
 let private shortestPath
     (successors: int -> List<Hop>)

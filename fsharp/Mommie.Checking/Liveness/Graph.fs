@@ -29,11 +29,22 @@ type Graph =
         /// sorted
         Owed: int[][]
         Duties: Duty[]
+        /// by role and name: how often a transition fired
+        Fired: Map<string * string, int64>
         /// BOUND left out some state
         Cut: bool
         /// why it is not the whole graph, or cannot be relied upon
         Stopped: string option
     }
+
+/// Adds to counts of firings.
+let addFirings
+    (more: ((string * string) * int64) list)
+    (counts: Map<string * string, int64>)
+    : Map<string * string, int64> =
+    (counts, more)
+    ||> List.fold (fun sums (transition, count) ->
+        sums.Add(transition, count + defaultArg (sums.TryFind transition) 0L))
 
 /// The steps and what is owed, given how states are found: what the search for cycles needs of an engine. `among`: the fingerprints of the states
 /// looked at. `enough` is asked now and then, with how many states there are. Raises `NoValue`, `TooLarge`.
@@ -58,6 +69,11 @@ let exploreAmong
     let edges = List<Edge[]>()
     let owed = List<int[]>()
     let duties = Dictionary<Duty, int>()
+
+    let fired =
+        world.Instances
+        |> Array.map (fun i -> Array.zeroCreate<int64> i.Plan.Transitions.Length)
+
     let mutable cut = false
     let mutable stopped = None
 
@@ -126,6 +142,9 @@ let exploreAmong
                     move.Does |> ValueOption.iter (taken.Add >> ignore)
                     let target = reach successor
 
+                    if move.Id.Kind.IsTransition then
+                        fired[move.Id.Instance][move.Id.Transition] <- fired[move.Id.Instance][move.Id.Transition] + 1L
+
                     if target >= 0 then
                         let does =
                             match move.Does with
@@ -191,6 +210,14 @@ let exploreAmong
         Edges = edges.ToArray()
         Owed = owed.ToArray()
         Duties = table
+        Fired =
+            addFirings
+                [
+                    for node, counts in Array.zip world.Instances fired do
+                        for t, count in Seq.zip node.Plan.Transitions counts ->
+                            (node.Plan.Node.Role, t.Transition.Name), count
+                ]
+                Map.empty
         Cut = cut
         Stopped = stopped
     }

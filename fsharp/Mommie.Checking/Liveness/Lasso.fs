@@ -243,6 +243,7 @@ let refusal (started: Started) placements (recording: Recording) (cycle: int) : 
                             |> Array.ofSeq)
                     Owed = owed
                     Duties = [||]
+                    Fired = Map.empty
                     Cut = false
                     Stopped = None
                 }

@@ -81,8 +81,8 @@ let private inStages (options: Options) (plan: Plan) : Answer =
         first
 
 /// Decides one temporal property of a MODEL. Never raises on account of the program.
-let check (options: Options) (program: Program) (model: Model) (property: Property) : Answer =
-    let plan = Plan.live options.Reductions program model property
+let check (options: Options) (resolved: ResolvedModel.ResolvedModel) (property: Property) : Answer =
+    let plan = resolved.Plan(ResolvedModel.Check.Property property, options.Reductions)
 
     if not plan.Problems.IsEmpty then
         undecided plan (Plan.hinders plan)

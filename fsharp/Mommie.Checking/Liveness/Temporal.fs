@@ -38,6 +38,10 @@ type Answer =
         Unmet: Unmet list
         /// whether a random walk found the violation
         ByWalk: bool
+        /// if it holds: how often each transition fired, by role and name
+        Fired: Map<string * string, int64>
+        /// if it is undecided for another reason than its size: what to do
+        Fix: string option
     }
 
 /// More states than this are not kept in memory, where --max-states says nothing.
@@ -283,6 +287,8 @@ let answer verdict violation states bounds =
         Bounds = bounds
         Unmet = []
         ByWalk = false
+        Fired = Map.empty
+        Fix = None
     }
 
 /// The answer where a fair run is found: it says nothing where what is not counted here might have been owed.
@@ -381,9 +387,11 @@ type PropertyWalks private (options: Options, plan: Plan, started: Started, walk
         | Unsupported _ -> None
 
     /// The same, with the machine made for it.
-    static member Of(options: Options, program: Program, model: Model, property: Property) : PropertyWalks option =
+    static member Of
+        (options: Options, resolved: ResolvedModel.ResolvedModel, property: Property)
+        : PropertyWalks option =
         try
-            let plan = Plan.live options.Reductions program model property
+            let plan = resolved.Plan(ResolvedModel.Check.Property property, options.Reductions)
 
             match (if plan.Problems.IsEmpty then start plan else Error []) with
             | Ok started ->
@@ -425,7 +433,7 @@ let private sample (graph: Graph) : State list =
         for i in 0 .. 1 + graph.States.Length / 20_000 .. graph.States.Length - 1 -> graph.States[i]
     ]
 
-/// Searches the machine of a plan made by `Plan.live`. Raises `NoValue`, `TooLarge`, `Unsupported`, `Interrupted`.
+/// Searches the machine of a temporal property. Raises `NoValue`, `TooLarge`, `Unsupported`, `Interrupted`.
 let decide (options: Options) (plan: Plan) (started: Started) : Answer =
     let live = plan.Live.Value
     let limit = defaultArg options.MaxStates defaultLimit
@@ -443,6 +451,9 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
         let mutable byWalk = None
         let mutable due = firstWalks
         let mutable turn = 0L
+        let mutable hasFairRun = false
+        let mutable dropped: string list = []
+        let mutable fired = Map.empty
 
         let walks = lazy (PropertyWalks.On(options, plan, started))
 
@@ -478,7 +489,18 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
                         found <- search options started graph
 
                         if Option.isNone found then
-                            untested <- Vacuity.remaining started graph untested
+                            let isFair = FairRuns.onFairRuns plan graph
+
+                            let fair =
+                                graph.States
+                                |> Array.indexed
+                                |> Array.filter (fst >> Array.get isFair)
+                                |> Array.map snd
+
+                            hasFairRun <- hasFairRun || fair.Length > 0
+                            dropped <- dropped @ FairRuns.dropped started.World graph isFair
+                            fired <- addFirings (Map.toList graph.Fired) fired
+                            untested <- Vacuity.remaining started (graph, fair) untested
 
                         if options.Cancel.IsCancellationRequested then
                             stopped <- Some "cancelled"
@@ -518,8 +540,13 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
                 None
                 states
                 [ how ]
+        | None, None when not hasFairRun ->
+            { answer (Verdict.Undecided $"{live.Property.Name}: {FairRuns.lack plan.Model}") None states [ how ] with
+                Fix = Some(FairRuns.fix plan.Model)
+            }
         | None, None ->
-            { answer Verdict.Holds None states [ how ] with
+            { answer Verdict.Holds None states (dropped @ [ how ]) with
+                Fired = fired
                 Unmet = untested |> List.map _.Unmet
             }
 

@@ -78,7 +78,7 @@ type Owner =
         Touches: Dictionary<int, Deferrable.Touch[]>
         /// the slots that are histories of EXTERN calls
         Histories: int[]
-        /// the slots with the calls that are kept beside a history
+        /// the slots with the calls that are kept beside a history, and with recorded results
         Answered: int[]
     }
 
@@ -126,9 +126,10 @@ type SharedClosures(store: Store, shared: SharedSuccessors, late: Set<Deferrable
                     |> Array.filter (fun i -> layout.OwnerOf i.Principal = group && i.History >= 0)
                     |> Array.map (fun i -> layout.SlotOf i.History)
                 Answered =
-                    world.Instances
-                    |> Array.filter (fun i -> layout.OwnerOf i.Principal = group && i.Answered >= 0)
-                    |> Array.map (fun i -> layout.SlotOf i.Answered)
+                    Seq.append (world.Instances |> Seq.map _.Answered) (Seq.concat world.ReturnedAt.Values)
+                    |> Seq.filter (fun place -> place >= 0 && layout.GroupOf place = group)
+                    |> Seq.map layout.SlotOf
+                    |> Array.ofSeq
             })
 
     member _.Store = store

@@ -194,6 +194,8 @@ let choose (started: Started) (all: (Value * Value) list) : Choice option =
         && plan.Reductions.Contains Lies
         && not plan.Crashes
         && not (sharesCounters plan)
+        // A principal that turns Byzantine records no results, and the others' lies may need those.
+        && world.ReturnedAt.IsEmpty
         && world.Model.GlobalBounds.IsEmpty
         && asked |> List.forall _.IsSome
         && not (

@@ -129,6 +129,24 @@ let classes (world: World) : Value list list =
     else
         principals @ opaque |> List.filter (fun c -> c.Length >= 2)
 
+/// The types of the values in `classes`.
+let permutedTypes (world: World) : Type list =
+    let moved = List.concat (classes world)
+
+    let hasMoved (values: Value seq) : bool =
+        values |> Seq.exists (fun v -> List.contains v moved)
+
+    [
+        if hasMoved world.Principals then
+            TPrincipal
+        for KeyValue(role, members) in world.Roles do
+            if hasMoved members.Items then
+                TRole role
+        for KeyValue(opaque, values) in world.Carriers do
+            if hasMoved values then
+                TOpaque opaque
+    ]
+
 let rec private arrangements (items: 'a list) : 'a list list =
     match items with
     | [] -> [ [] ]

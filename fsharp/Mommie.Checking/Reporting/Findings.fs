@@ -31,8 +31,8 @@ let violation (started: Started) (fault: Fault) (trace: Trace.Trace, last: State
         }
 
     match fault with
-    | Fault.Invariant(i, _, Some failure) -> noValue plan.Invariants[i].Name failure
-    | Fault.Bound(_, failure) -> noValue "BOUND" failure
+    | Fault.Invariant(i, _, Some _) -> noValue plan.Invariants[i].Name failing
+    | Fault.Bound _ -> noValue "BOUND" failing
     | Fault.Invariant(i, _, None) ->
         let p = plan.Invariants[i]
         let part, values = FalseConjunct.decide started last p.Formula
@@ -79,7 +79,7 @@ let violation (started: Started) (fault: Fault) (trace: Trace.Trace, last: State
             }
 
 /// The diagnostic of a temporal property that was not decided.
-let private notDecided (model: Model) (p: Property) why mend =
+let notDecided (model: Model) (p: Property) why mend =
     Diagnostic.warning
         "MOM4005"
         p.Span
@@ -100,6 +100,22 @@ let coverage (plan: Plan) (explored: Explored) =
                      | true, n -> n
                      | _ -> 0L)
             }))
+
+/// The transitions that *sinks* left out of the search for invariants, with their firings in the machines of the PROPERTYs.
+let coverageOfSinks (written: Program) (plan: Plan) (answers: Liveness.Temporal.Answer list) : Coverage list =
+    [
+        for node in written.Nodes do
+            for t in node.Transitions do
+                if List.contains (node.Role, t.Name) plan.LeftOut.Transitions then
+                    {
+                        Role = node.Role
+                        Transition = t.Name
+                        Span = t.Span
+                        Fired =
+                            answers
+                            |> List.sumBy (fun a -> defaultArg (a.Fired.TryFind(node.Role, t.Name)) 0L)
+                    }
+    ]
 
 /// The diagnostic that shows a violation at its place.
 let complaint (model: Model) (v: Violation) : Diagnostic =
@@ -124,7 +140,7 @@ let walksOnly (e: Explored) =
 let unordered (program: Program) (v: Violation) : Diagnostic list =
     let text (d: Delay) =
         match d.Times with
-        | Some e -> $"{d.Duration} * {Show.expr program e}"
+        | Some e -> $"{d.Duration} * {Show.operand program e}"
         | None -> d.Duration
 
     let delays =
@@ -185,14 +201,13 @@ let oversized (started: Started) : Diagnostic list =
     ]
 
 /// The warning for a MODEL that checks nothing.
-let unchecked (written: Program) (plan: Plan) : Diagnostic list =
-    let model = plan.Model
+let unchecked (resolved: ResolvedModel.ResolvedModel) : Diagnostic list =
+    let model = resolved.Model
 
     if
-        plan.Invariants.IsEmpty
-        && plan.Temporal.IsEmpty
+        model.Check.IsEmpty
         && model.Reaches.IsEmpty
-        && written.Scenarios |> List.forall (fun s -> s.RunsIn <> model.Name)
+        && resolved.Program.Scenarios |> List.forall (fun s -> s.RunsIn <> model.Name)
     then
         [
             Diagnostic.warning "MOM4006" model.Span (sprintf "MODEL %s checks no property" model.Name)
@@ -228,6 +243,6 @@ let undecided (written: Program) (model: Model) (p: Property, answer: Liveness.T
             "Make the MODEL smaller, or name the invariants alone after CHECK, and nothing is claimed about the property."
 
     match answer.Verdict with
-    | Verdict.Undecided why -> Some(notDecided model p why fix)
+    | Verdict.Undecided why -> Some(notDecided model p why (defaultArg answer.Fix fix))
     | Verdict.Holds
     | Verdict.Violated -> None

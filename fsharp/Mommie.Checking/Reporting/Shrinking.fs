@@ -12,7 +12,7 @@ open Mommie.Checking.Result
 /// Whether a MODEL starts, satisfies the ASSUMEs and can fill its quorums.
 let private isViable (reductions: Set<Reduction>) (program: Program) (model: Model) : bool =
     try
-        match start (Plan.make reductions program model) with
+        match start (ResolvedModel.planOf ResolvedModel.Check.Invariants reductions program model) with
         | Ok started ->
             (assumptions started).IsEmpty
             && (Findings.oversized started).IsEmpty

@@ -88,86 +88,141 @@ let private behind
     else
         world.Instances |> Seq.map _.Principal |> Seq.distinct |> Seq.tryPick from
 
-/// The run along the fingerprints: where it starts, its steps, and its last state; nothing where there is no such run.
-let private along (started: Started) placements (machine: Machine) (explored: Explored) late (path: uint64 list) =
-    let mutable first: State = [||]
+/// The runs along the fingerprints, each with its first state, its steps and its last state. Without *symmetry* there is one at most.
+/// With it, they end in different states of one orbit.
+let private along
+    (started: Started)
+    placements
+    (machine: Machine)
+    (explored: Explored)
+    late
+    (path: uint64 list)
+    : (State * Trace.Step list * State) seq =
+    let firsts = List<State>()
+    let tried = HashSet<uint64>()
 
     initial started placements (fun s ->
-        if first.Length = 0 && explored.Fingerprint s = path.Head then
-            first <- s)
+        if explored.Fingerprint s = path.Head then
+            firsts.Add s)
 
-    let rec go number (state: State) (told: Trace.Step list) (rest: uint64 list) =
-        match rest with
-        | [] -> Some(first, List.rev told, state)
-        | hash :: rest ->
-            follow started.World machine number state (fun _ s f -> f.IsNone && explored.Fingerprint s = hash)
-            |> Option.map (fun (next, step) -> next, [ step ])
-            |> Option.orElseWith (fun () -> behind started machine explored late number state hash)
-            |> Option.bind (fun (next, steps) -> go (number + steps.Length) next (steps @ told) rest)
+    let steps (number: int) (state: State) (hash: uint64) : (State * Trace.Step list) seq =
+        let isNext (_: StepId) (next: State) (failure: Failure option) : bool =
+            failure.IsNone
+            && explored.Fingerprint next = hash
+            && tried.Add(fingerprint next)
 
-    if first.Length = 0 then None else go 1 first [] path.Tail
+        seq {
+            yield!
+                Seq.initInfinite (fun _ -> follow started.World machine number state isNext)
+                |> Seq.takeWhile Option.isSome
+                |> Seq.map (fun found -> fst found.Value, [ snd found.Value ])
 
-/// The run to a fault found with these transitions put off: its trace, the last state, and of a step why it fails there. Nothing where there is no such run:
+            yield!
+                behind started machine explored late number state hash
+                |> Option.filter (fst >> fingerprint >> tried.Add)
+                |> Option.toList
+        }
+
+    // Depth first, with a stack of its own: a run may have tens of thousands of steps.
+    let from (first: State) : (State * Trace.Step list * State) seq =
+        let frames =
+            Stack<IEnumerator<State * Trace.Step list> * Trace.Step list * uint64 list>()
+
+        frames.Push((Seq.singleton(first, []).GetEnumerator(), [], path.Tail))
+
+        seq {
+            while frames.Count > 0 do
+                let choices, earlier, rest = frames.Peek()
+
+                if choices.MoveNext() then
+                    let state, taken = choices.Current
+                    let told = taken @ earlier
+                    let number = 1 + (List.tryHead told |> Option.fold (fun _ -> _.Number) 0)
+
+                    match rest with
+                    | [] -> yield first, List.rev told, state
+                    | hash :: later -> frames.Push(((steps number state hash).GetEnumerator(), told, later))
+                else
+                    frames.Pop() |> ignore
+        }
+
+    Seq.collect from firsts
+
+/// The fault in the last state of a run: the step that fails, if one does, and why. None if this state of the orbit does not have it.
+let private exhibited
+    (started: Started)
+    (machine: Machine)
+    (explored: Explored)
+    (fault: Fault)
+    (number: int, state: State)
+    : (Trace.Step list * Failure) option =
+    let world = started.World
+
+    let ofCondition (truth: View -> StateConditions.Truth) (expected: Failure option) =
+        match truth (Plain state), expected with
+        | StateConditions.Truth.NoValue failure, Some _ -> Some([], failure)
+        | StateConditions.Truth.False, None ->
+            let none: Failure =
+                {
+                    Span = world.Model.Span
+                    Message = ""
+                    Assertion = None
+                    Cause = None
+                }
+
+            Some([], none)
+        | _ -> None
+
+    match fault with
+    | Fault.Invariant(i, _, failure) ->
+        ofCondition (StateConditions.condition started (context started) world.Plan.Invariants[i].Formula) failure
+    | Fault.Bound(_, failure) -> ofCondition (StateConditions.bound started (context started)) (Some failure)
+    | Fault.Step(id, failure) ->
+        let seen = ref failure
+
+        let isIt (move: StepId) (_: State) (found: Failure option) : bool =
+            found |> Option.iter (fun f -> seen.Value <- f)
+
+            found
+            |> Option.exists (fun f ->
+                Mommie.Core.Text.Span.same f.Span failure.Span
+                // Under *symmetry* it may happen at another node than the one where it was found.
+                && (if explored.Symmetric then
+                        move.Kind = id.Kind && move.Transition = id.Transition
+                    else
+                        move = id && f.Message = failure.Message))
+
+        follow world machine number state isIt
+        |> Option.map (fun (_, step) -> [ step ], seen.Value)
+
+/// The run to a fault found with these transitions put off: its trace, the last state, and why an evaluation fails there. Nothing where there is no such run:
 /// the search visits states then that are not reached.
 let tryRun (started: Started) placements (explored: Explored) late (paths: uint64 list seq) (fault: Fault) =
     let machine = Machine started
     machine.Tracing <- true
 
     paths
-    |> Seq.tryPick (along started placements machine explored late)
-    |> Option.map (fun (first, steps, state) ->
-        let mutable told =
-            match fault with
-            | Fault.Step(_, failure) -> failure
-            | Fault.Invariant _
-            | Fault.Bound _ ->
+    |> Seq.collect (along started placements machine explored late)
+    |> Seq.tryPick (fun (first, steps, state) ->
+        exhibited started machine explored fault (steps.Length + 1, state)
+        |> Option.map (fun (last, failure) ->
+            let chosen, variables = TraceBuilder.start started.World first
+
+            let trace: Trace.Trace =
                 {
-                    Span = started.World.Model.Span
-                    Message = ""
-                    Assertion = None
-                    Cause = None
+                    Start = chosen
+                    Initial = variables
+                    Steps = steps @ last
+                    Cycle = None
                 }
 
-        let last =
-            match fault with
-            | Fault.Step(id, failure) ->
-                follow started.World machine (steps.Length + 1) state (fun i _ f ->
-                    match f with
-                    | Some f when explored.Symmetric ->
-                        // It may happen at another node than the one where it was found.
-                        let same =
-                            i.Kind = id.Kind
-                            && i.Transition = id.Transition
-                            && Mommie.Core.Text.Span.same f.Span failure.Span
+            trace, state, failure))
 
-                        if same then
-                            told <- f
+/// The search has a fault to which no run of the reference semantics leads.
+exception NoRun
 
-                        same
-                    | Some f ->
-                        i = id
-                        && f.Message = failure.Message
-                        && Mommie.Core.Text.Span.same f.Span failure.Span
-                    | None -> false)
-                |> Option.map snd
-                |> Option.toList
-            | Fault.Invariant _
-            | Fault.Bound _ -> []
-
-        let chosen, variables = TraceBuilder.start started.World first
-
-        let trace: Trace.Trace =
-            {
-                Start = chosen
-                Initial = variables
-                Steps = steps @ last
-                Cycle = None
-            }
-
-        trace, state, told)
-
-/// The run to a fault found with nothing put off.
+/// The run to a fault found with nothing put off. Raises `NoRun`.
 let run (started: Started) placements (explored: Explored) (paths: uint64 list seq) (fault: Fault) =
     match tryRun started placements explored Set.empty paths fault with
     | Some found -> found
-    | None -> invalidOp "the run to a state is not found again"
+    | None -> raise NoRun

@@ -10,6 +10,11 @@ open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Trace
 
+/// A node's variables with their offsets, without those that record what Byzantine nodes know.
+let variablesOf (node: Instance) : (int * Variable) list =
+    List.indexed node.Plan.Node.Variables
+    |> List.filter (snd >> Returned.isRecord >> not)
+
 let private data (world: World) v = Data.ofValue world.Program v
 
 /// The names of the principals in a set.
@@ -65,7 +70,7 @@ let start (world: World) (state: State) : Start * Change list =
         [
             for i in world.Instances do
                 if not (isByzantine state i.Principal) then
-                    for k, v in List.indexed i.Plan.Node.Variables do
+                    for k, v in variablesOf i do
                         let value = data world state[i.Base + k]
 
                         yield
@@ -78,6 +83,15 @@ let start (world: World) (state: State) : Start * Change list =
         ]
 
     chosen, variables
+
+/// The placement of faults and the interpretation of EXTERNs of a state, in words; empty if the MODEL has no choice of either.
+let placement (world: World) (state: State) : string =
+    Trace.chosen
+        { fst (start world state) with
+            Answers = []
+        }
+    |> List.map (fun (what, value) -> $"{what} = {value}")
+    |> String.concat ", "
 
 /// The change, if any, in the statements of a type that citations promise to a principal.
 let private cited (world: World) (before: State) (after: State) (principal: Value) (record: string) : Change list =
@@ -115,7 +129,7 @@ let changes (world: World) (before: State) (after: State) : Change list =
                 else
                     []
 
-            for k, v in List.indexed i.Plan.Node.Variables do
+            for k, v in variablesOf i do
                 yield! change (i.Base + k) v.Name (data world)
 
             yield! change i.History "history" (Data.calls world.Program)

@@ -151,7 +151,8 @@ let internal starts (started: Started) placements (recording: Recording) : Resul
         then
             placed <- true
 
-            if start.Externs = wanted.Externs && answers start = answers wanted then
+            // The trace may be from a version in which the universe of arguments was smaller.
+            if start.Externs = wanted.Externs && Set.isSubset (answers wanted) (answers start) then
                 let told = variables told
 
                 if told = said then

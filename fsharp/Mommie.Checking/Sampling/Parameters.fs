@@ -104,7 +104,7 @@ let conflicts (program: Program) : Model -> int option =
                 GlobalBounds = []
             }
 
-        match start (Plan.make Set.empty declarations constants) with
+        match start (ResolvedModel.planOf ResolvedModel.Check.Runs Set.empty declarations constants) with
         | Error _ -> None
         | Ok started ->
             let state = View.Plain(Array.create started.World.Size Value.emptySet)

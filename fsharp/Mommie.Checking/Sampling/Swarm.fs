@@ -50,7 +50,8 @@ type Event =
 /// All variables are state, and `fired` is kept unless it is redundant whatever the EXTERNs are.
 /// An intake is exponential in the statements available, so large instances and odd seeds deliver them one by one.
 let plan (program: Program) (model: Model) (seed: int64) : Plan.Plan =
-    let reduced = Plan.make (Plan.stateReductions.Remove Plan.Sinks) program model
+    let reduced =
+        ResolvedModel.planOf ResolvedModel.Check.Runs (Plan.stateReductions.Remove Plan.Sinks) program model
 
     let hasIntake =
         reduced.Nodes
@@ -63,7 +64,7 @@ let plan (program: Program) (model: Model) (seed: int64) : Plan.Plan =
             && (seed % 2L = 1L
                 || model.Principals |> List.exists (fun (_, members) -> members.Length > 5))
         then
-            Plan.make (reduced.Reductions.Remove Plan.Deliver) program model
+            ResolvedModel.planOf ResolvedModel.Check.Runs (reduced.Reductions.Remove Plan.Deliver) program model
         else
             reduced
 

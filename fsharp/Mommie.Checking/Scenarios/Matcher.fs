@@ -235,6 +235,24 @@ let beats (world: World) (ends: Point list) (parts: Part list) : Expr list * Bea
     let _, requires, all = List.foldBack back parts (ends, [], [])
     requires, all
 
+/// The points on the runs to these.
+let private ancestors (ends: Point list) : Point list =
+    ends
+    |> List.unfold (fun level ->
+        if List.isEmpty level then
+            None
+        else
+            Some(level, level |> List.collect _.From |> List.map fst |> List.distinct))
+    |> List.concat
+
+/// The initial points of the runs to these.
+let origins (ends: Point list) : Point list =
+    ancestors ends |> List.filter _.From.IsEmpty
+
+/// The moves that the runs to these points take.
+let moves (ends: Point list) : StepId list =
+    ancestors ends |> List.collect _.From |> List.map snd |> List.distinct
+
 /// The first run to a point: its initial point, and each step with the point after it.
 let runTo (last: Point) : Point * (StepId * Point) list =
     let rec back (point: Point) (later: (StepId * Point) list) : Point * (StepId * Point) list =

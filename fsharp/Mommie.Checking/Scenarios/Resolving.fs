@@ -24,18 +24,34 @@ type Report =
 
 let private reductions: Set<Plan.Reduction> = Plan.stateReductions.Remove Plan.Sinks
 
-/// The MODEL in which the scenario is searched, and in which its runs replay.
-let searched (model: Model) (scenario: Scenario) : Model =
-    { model with
-        Opening = Some { Scenario = scenario; Resolved = None }
-        Check = []
-        Reaches = []
+/// The search from the initial states of one placement of faults and interpretation of EXTERNs.
+type private Attempt =
+    {
+        First: State
+        Outcome: Outcome
+        /// the EXTERNs by whose results an initial state without a shortest match differs from those with one
+        Unfavourable: string list
     }
 
-/// The search from the initial states of one placement of faults and interpretation of EXTERNs.
-type private Attempt = { First: State; Outcome: Outcome }
-
 let private names (principals: Value) : string list = [ for p in principals.Items -> p.Text ]
+
+let private unfavourable (matcher: Matcher) (initial: Point list) (outcome: Outcome) : string list =
+    let results (point: Point) : (Value * Value)[] =
+        pairs (matcher.State point).[Place.oracle]
+
+    match outcome with
+    | Outcome.Matched(ends, _) when initial.Length > 1 ->
+        let matching = origins ends
+        let others = initial |> List.except matching |> Seq.collect results |> Seq.distinct
+
+        // If each result occurs in some match, it is a combination of results that has none.
+        let blamed =
+            match others |> Seq.except (Seq.collect results matching) |> List.ofSeq with
+            | [] -> List.ofSeq others
+            | single -> single
+
+        [ for call, _ in blamed -> call.Items[0].Text ]
+    | _ -> []
 
 let private attempts
     (started: Start.Started)
@@ -53,13 +69,16 @@ let private attempts
             steps
             |> Array.exists (Mismatch.ofPlacement started.World first >> Option.isSome)
 
+        let outcome =
+            if isHopeless then
+                Outcome.Stuck(-1, points.Head, None)
+            else
+                matcher.Search points
+
         {
             First = first
-            Outcome =
-                if isHopeless then
-                    Outcome.Stuck(-1, points.Head, None)
-                else
-                    matcher.Search points
+            Outcome = outcome
+            Unfavourable = unfavourable matcher points outcome
         }
 
     states
@@ -221,22 +240,27 @@ let private resolution (world: World) (made: Attempt list) : Resolution =
             Beats = beats
         }
 
-    let placement (first: State) : string =
-        Trace.chosen
-            { fst (TraceBuilder.start world first) with
-                Answers = []
-            }
-        |> List.map (fun (what, value) -> $"{what} = {value}")
-        |> String.concat ", "
+    let placement: State -> string = TraceBuilder.placement world
+
+    let matches =
+        [
+            for a in made do
+                match a.Outcome with
+                | Outcome.Matched(ends, parts) -> script a.First (beats world ends parts), ends
+                | Outcome.Stuck _ -> ()
+        ]
+
+    let taken =
+        matches |> List.collect (snd >> moves) |> List.choose (Guiding.cueOf world)
 
     {
-        Scripts =
-            [
-                for a in made do
-                    match a.Outcome with
-                    | Outcome.Matched(ends, parts) -> script a.First (beats world ends parts)
-                    | Outcome.Stuck _ -> ()
-            ]
+        Scripts = List.map fst matches
+        Unfavourable = made |> List.collect _.Unfavourable |> List.distinct |> List.sort
+        Untaken =
+            matches
+            |> List.collect (fun (found, _) -> List.collect _.Cues found.Beats)
+            |> List.map (fun cue -> { cue with Guard = None })
+            |> List.except taken
         Unmatched =
             [
                 for a in made do
@@ -256,7 +280,7 @@ let private search
     (options: Result.Options)
     (program: Program)
     (model: Model)
-    (scenario: Scenario)
+    (written: Scenario)
     (take: Attempt seq -> Attempt list)
     : Resolution * Report =
     let failed (problem: Diagnostic) : Resolution * Report =
@@ -264,10 +288,16 @@ let private search
             Scripts = []
             Unmatched = []
             CutShort = Some problem.Message
+            Unfavourable = []
+            Untaken = []
         },
         { Problem = Some problem; Run = None }
 
-    let plan = Plan.make reductions program (searched model scenario)
+    let plan =
+        ResolvedModel.planOf (ResolvedModel.Check.Scenario written) reductions program model
+
+    // The plan's copy has its patterns in the form that the machine evaluates.
+    let scenario = plan.Model.Opening.Value.Scenario
     let steps = [| for step, _ in scenario.Outline -> step |]
 
     try

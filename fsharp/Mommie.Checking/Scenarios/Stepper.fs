@@ -113,7 +113,8 @@ type Stepper private (started: Start.Started, starts: State[]) =
                         Plan.Crash
                 ]
 
-        let plan = Plan.make reductions program { model with Opening = None }
+        let plan =
+            ResolvedModel.planOf ResolvedModel.Check.Invariants reductions program { model with Opening = None }
 
         (if plan.Problems.IsEmpty then
              Start.start plan

@@ -14,7 +14,6 @@ open Mommie.Core.Semantics.Start
 open Mommie.Checking
 open Mommie.Checking.Encoding.Layout
 open Mommie.Checking.Memoisation.Outcome
-open Mommie.Checking.Reductions
 open Mommie.Checking.Search.Visited
 open Mommie.Checking.Search.Frontier
 open Mommie.Checking.Search.Request
@@ -24,10 +23,10 @@ open Mommie.Checking.Search.SearchState
 /// A checkpoint that cannot be gone on from: why.
 exception CannotResume of reason: string
 
-/// The transitions that the search in a checkpoint puts off. Raises `CannotResume`.
-let lateIn (path: string) (identity: string) : Set<Deferrable.Name> =
-    match Checkpoint.load path identity Snapshot.readLate with
-    | Ok late -> late
+/// The attempt that the search in a checkpoint makes. Raises `CannotResume`.
+let attemptIn (path: string) (identity: string) : Attempt =
+    match Checkpoint.load path identity Snapshot.readAttempt with
+    | Ok attempt -> attempt
     | Error reason -> raise (CannotResume reason)
 
 let private report (s: SearchState) (waiting: int64) : unit =
@@ -255,8 +254,8 @@ let private seed (s: SearchState) : unit =
     gather s
 
 let private restore (s: SearchState) (from: IO.BinaryReader) : unit =
-    if Snapshot.readLate from <> s.Request.Late then
-        raise (CannotResume "it puts off other transitions")
+    if Snapshot.readAttempt from <> attemptOf s.Request then
+        raise (CannotResume "it uses other reductions")
 
     Snapshot.readRest s from
 
@@ -269,9 +268,6 @@ let private resume (s: SearchState) (path: string) : unit =
     | Ok() when s.IsTurnDue -> lookBeside s
     | Ok() -> ()
     | Error reason -> raise (CannotResume reason)
-
-let private sample (s: SearchState) : int[] list =
-    s.Workers |> Seq.map _.Sample |> Sample.Of
 
 /// Between levels: renews the census if it is outdated.
 let private takeCensus (s: SearchState) : unit =
@@ -303,11 +299,8 @@ let private result (s: SearchState) (inside: bool) : Found =
                     Set.union s.Common.Blamed s.Request.Late
                 else
                     s.Common.Blamed
-            Unmet =
-                if s.Request.Resume.IsSome then
-                    []
-                else
-                    s.Common.Exercise.Unmet
+            Exercise = s.Common.Exercise
+            Completed = s.Common.Completed
             Sample = sample s
             Census = s.Census |> Option.filter (fun _ -> s.Common.Stopped.IsSome)
             ByWalk = false

@@ -8,6 +8,7 @@ open Mommie.Core.Text
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Plan
+open Mommie.Core.Semantics.ResolvedModel
 open Mommie.Checking
 open Mommie.Checking.Result
 
@@ -46,7 +47,7 @@ let private without (claim: Claim) (off: Set<Reduction>) : Options =
         Reductions = claim.Options.Reductions - off
     }
 
-/// The violation as the MODEL's result, with a warning about the checker.
+/// The violation as the MODEL's result. It comes with a warning about the checker, unless a `bound` line had said that it might be missed.
 let private refutation (claim: Claim) (off: Set<Reduction>) (found: ModelResult) : Outcome =
     let flags =
         Checker.names off
@@ -60,11 +61,22 @@ let private refutation (claim: Claim) (off: Set<Reduction>) (found: ModelResult)
             $"the checker has a bug: MODEL {claim.Model.Name} held with the reductions on, but is violated with {flags}"
         |> Diagnostic.withMend "Please report this program. Until the bug is fixed, verify it with these options."
 
-    Outcome.Violated
-        { found with
-            Checked = claim.Result.Checked
-            Diagnostics = Diagnostic.sort (warning :: found.Diagnostics)
-        }
+    let isAnnounced (v: Violation) : bool =
+        v.Kind.IsEvaluation
+        && SkippedChecks.announces claim.Program claim.Model v.Property v.Span
+
+    match found.Verdict with
+    | Verdict.Undecided reason -> Outcome.Incomplete reason
+    | _ ->
+        Outcome.Violated
+            { found with
+                Checked = claim.Result.Checked
+                Diagnostics =
+                    if Option.exists isAnnounced found.Violation then
+                        found.Diagnostics
+                    else
+                        Diagnostic.sort (warning :: found.Diagnostics)
+            }
 
 /// Whether this is the difference that docs/reductions.md allows: with *deliver* off, a trigger on a tracked type is evaluated on every held lie.
 let private isErrorOnHeldLie (reduced: Plan) (off: Set<Reduction>) (v: Violation) : bool =
@@ -114,7 +126,8 @@ let private searchInvariants (claim: Claim) (reduced: Plan) (off: Set<Reduction>
 
 let private searchProperty (claim: Claim) (property: Property) (off: Set<Reduction>) : Attempt =
     let options = without claim off
-    let answer = Liveness.Stages.check options claim.Program claim.Model property
+    let resolved = ResolvedModel(claim.Program, claim.Model)
+    let answer = Liveness.Stages.check options resolved property
 
     {
         Property = Some property.Name
@@ -124,9 +137,8 @@ let private searchProperty (claim: Claim) (property: Property) (off: Set<Reducti
             | Verdict.Holds -> Outcome.Exhausted
             | Verdict.Undecided reason -> Outcome.Incomplete reason
             | Verdict.Violated ->
-                refutation
-                    claim
-                    off
+                Checker.confirmed
+                    resolved
                     { claim.Result with
                         Verdict = Verdict.Violated
                         Violation = answer.Violation
@@ -138,6 +150,7 @@ let private searchProperty (claim: Claim) (property: Property) (off: Set<Reducti
                             Option.toList answer.Violation
                             |> List.map (Reporting.Findings.complaint claim.Model)
                     }
+                |> refutation claim off
         States = answer.States
         Depth = None
     }
@@ -145,7 +158,7 @@ let private searchProperty (claim: Claim) (property: Property) (off: Set<Reducti
 /// Whether turning the reduction off can change the search for invariants.
 let private isApplied (claim: Claim) (reduced: Plan) (reduction: Reduction) : bool =
     let unreduced () : Plan =
-        Plan.make (reduced.Reductions.Remove reduction) claim.Program claim.Model
+        planOf Check.Invariants (reduced.Reductions.Remove reduction) claim.Program claim.Model
 
     let memories (plan: Plan) : Refraction.Memory list =
         plan.Nodes |> List.collect _.Transitions |> List.map _.Memory
@@ -201,7 +214,8 @@ let run (maxStates: int64) (first: Claim) : Attempt list =
                 }
         }
 
-    let reduced = Plan.make claim.Options.Reductions claim.Program claim.Model
+    let reduced =
+        planOf Check.Invariants claim.Options.Reductions claim.Program claim.Model
 
     let attempts (subject: Property option) : Attempt list =
         match subject with

@@ -1,4 +1,4 @@
-/// LIES items that admit no record, and so leave Byzantine nodes only what honest nodes have published.
+/// Record types of which Byzantine nodes can invent nothing, because of LIES or because a field has no values.
 ///
 /// Only conditions on fields whose universe is the same in every state are tested, so a finding is certain.
 module internal Mommie.Checking.Search.EmptyLies
@@ -26,7 +26,7 @@ let rec private isFixed (world: World) (enclosing: Set<string>) (t: Type) : bool
     | TRole _
     | TEnum _
     | TBottom -> true
-    | TOpaque name -> world.Carriers.ContainsKey name
+    | TOpaque name -> (Mommie.Core.Semantics.Universe.fixedValues world name).IsSome
     | TSet item
     | TSeq item
     | TOption item -> isFixed world enclosing item
@@ -115,6 +115,32 @@ let private finding (lies: LieRestriction) : Unmet =
         Scope = lies.Binder.Span
     }
 
+/// A type without any value in this MODEL that a lie of the given type needs. None is certain for a record that may be repeated.
+let rec private missingType (world: World) (enclosing: string list) (t: Type) : Type option =
+    match t with
+    | TString when world.Strings.Length = 0 -> Some t
+    | TInt when world.Ints.Length = 0 -> Some t
+    | TRole role when world.Roles[role].Items.Length = 0 -> Some t
+    | TOpaque name when Mommie.Core.Semantics.Universe.fixedValues world name = Some [||] -> Some t
+    | TTuple items -> List.tryPick (missingType world enclosing) items
+    | TRecord name when not enclosing.IsEmpty && List.contains name world.Plan.Published -> None
+    | TRecord name when List.contains name enclosing -> Some t
+    | TRecord name ->
+        world.Records[name].Fields
+        |> List.tryPick (_.Type >> missingType world (name :: enclosing))
+    | _ -> None
+
+let private uninhabited (world: World) (record: string) : Unmet option =
+    missingType world [] (TRecord record)
+    |> Option.map (fun t ->
+        {
+            Property = "LIES"
+            Kind = UnmetKind.NoValues(show t)
+            Text = record
+            Span = world.Records[record].Span
+            Scope = world.Records[record].Span
+        })
+
 /// The findings for a MODEL with these placements of faults. `WHERE FALSE` is taken as intended while another record type can still be invented.
 let find (started: Started) (placements: (Value * Value) list) : Unmet list =
     let world = started.World
@@ -126,12 +152,18 @@ let find (started: Started) (placements: (Value * Value) list) : Unmet list =
         |> Option.map (fun state -> List.filter (admitsNothing started state) world.Model.Lies)
         |> Option.defaultValue []
 
-    let canInventOthers =
-        world.Plan.Looked
-        |> List.exists (fun name -> empty |> List.forall (fun lies -> lies.Record <> name))
+    let others = world.Plan.Looked |> List.except [ for lies in empty -> lies.Record ]
+
+    let impossible =
+        if placements |> List.exists (fun (byzantine, _) -> byzantine.Items.Length > 0) then
+            List.choose (uninhabited world) others
+        else
+            []
+
+    let canInventOthers = others.Length > impossible.Length
 
     let isIntended (lies: LieRestriction) : bool =
         canInventOthers
         && conjuncts lies |> List.exists (fun c -> c.Node = BoolLiteral false)
 
-    empty |> List.filter (isIntended >> not) |> List.map finding
+    (empty |> List.filter (isIntended >> not) |> List.map finding) @ impossible

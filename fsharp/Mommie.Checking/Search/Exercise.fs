@@ -87,8 +87,8 @@ type Exercise(program: Program, properties: Property list) =
         for p in properties do
             look p None p.Formula
 
-    /// Lets a compiler tell what it evaluates; before the properties are compiled.
-    member _.Watch(compiler: Compiler) =
+    /// Lets a compiler tell what it evaluates, unless `isMuted`; before the properties are compiled.
+    member _.Watch(compiler: Compiler, isMuted: bool ref) =
         let earlier = compiler.Observe
 
         compiler.Observe <-
@@ -101,12 +101,17 @@ type Exercise(program: Program, properties: Property list) =
                     Some(fun value ->
                         also |> Option.iter (fun see -> see value)
 
-                        if isPart then
+                        if isPart && not isMuted.Value then
                             for m in members do
                                 m.Met <- true
 
-                        if isLeft && isTrue value then
+                        if isLeft && isTrue value && not isMuted.Value then
                             condition.Met <- true)
+
+    /// What has come up, for a checkpoint.
+    member _.Met
+        with get (): bool list = [ for p in points -> p.Met ]
+        and set (flags: bool list) = Seq.iter2 (fun (p: Point) flag -> p.Met <- flag) points flags
 
     /// What did not come up.
     member _.Unmet: Unmet list =
@@ -115,3 +120,24 @@ type Exercise(program: Program, properties: Property list) =
                 if not p.Met && p.IsReached then
                     p.Unmet
         ]
+
+/// What did not come up in a complete search. The search ignores the states within a START's script, since it cannot tell which are
+/// dead ends. The others are examined here, if there is anything left to find.
+let unmet (exercise: Exercise) (started: Start.Started) (placements: (Value * Value) list) : Unmet list =
+    if started.World.StageAt >= 0 && not exercise.Unmet.IsEmpty then
+        exercise.Watch(started.Compiler, ref false)
+        let ctx = Start.context started
+
+        let invariants =
+            [
+                for p in started.World.Plan.Invariants ->
+                    Mommie.Checking.StateConditions.condition started ctx p.Formula
+            ]
+
+        for state in
+            Completion.Completion(started).Prefix placements
+            |> Seq.takeWhile (fun _ -> not exercise.Unmet.IsEmpty) do
+            for invariant in invariants do
+                invariant (View.Plain state) |> ignore
+
+    exercise.Unmet

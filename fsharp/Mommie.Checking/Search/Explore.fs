@@ -48,7 +48,9 @@ type Explored =
         /// what the walks came to, where the MODEL was simulated
         Walked: Walked option
         /// what the invariants ask about and did not come up
-        Unmet: Unmet list
+        Unmet: Lazy<Unmet list>
+        /// whether some run completed the script of the MODEL's START, if it has one
+        Completed: bool
         /// some states
         Sample: State seq
         /// what had been found, if it stopped early
@@ -70,33 +72,38 @@ let private broken (started: Started) (state: State) : Fault =
         | Truth.NoValue failure -> Some(Fault.Invariant(i, state, Some failure)))
     |> Option.defaultWith (fun () -> invalidOp "a part of an invariant is false, and the invariant is true")
 
-/// What a checkpoint belongs to.
-let private identity (options: Options) (world: World) =
-    let reductions =
-        Plan.reductionNames
-        |> List.filter (fun (r, _) -> options.Reductions.Contains r)
-        |> List.map snd
+/// What a checkpoint belongs to: the plan, from which the search reads all that it knows of the program, its proof file and its MODEL.
+let private identity (options: Options) (plan: Plan.Plan) : string =
+    Digest.ofValue (options.Program, options.ContinueAfterViolation, plan)
 
-    String.concat
-        "\n"
-        [
-            options.Program
-            world.Model.Name
-            String.concat " " reductions
-            world.Plan.Invariants |> List.map _.Name |> String.concat " "
-            string options.ContinueAfterViolation
-            string world.Size
-        ]
-    |> System.Text.Encoding.UTF8.GetBytes
-    |> System.Security.Cryptography.SHA256.HashData
-    |> System.Convert.ToHexString
+/// The first attempt: that of the checkpoint if there is one to resume. Raises `BreadthFirst.CannotResume`.
+let firstAttempt (options: Options) (started: Started) : Request.Attempt =
+    match options.Resume with
+    | Some path -> BreadthFirst.attemptIn path (identity options started.World.Plan)
+    | None ->
+        {
+            Deferred =
+                if options.Manner.IsBreadthFirst && options.Reductions.Contains Plan.Lazy then
+                    Deferrable.choose started.World Set.empty
+                else
+                    Set.empty
+            UsesSymmetry = options.Reductions.Contains Plan.Symmetry
+            SkipsPlacements = options.Reductions.Contains Plan.Placements
+        }
 
-/// The transitions that are put off at first: those of the checkpoint where there is one to go on from. Raises `Search.CannotResume`.
-let late (options: Options) (started: Started) : Set<Deferrable.Name> =
-    match options.Resume, options.Manner with
-    | Some path, _ -> BreadthFirst.lateIn path (identity options started.World)
-    | None, Manner.BreadthFirst when options.Reductions.Contains Plan.Lazy -> Deferrable.choose started.World Set.empty
-    | None, _ -> Set.empty
+/// The machine for a search under *symmetry*, which raises `OrderMatters` if that would hide an evaluation error.
+let private permuting (started: Started) : Started =
+    match Symmetry.permutedTypes started.World with
+    | [] -> started
+    | types ->
+        let machine =
+            again
+                { started.World.Plan with
+                    Permuted = types
+                }
+
+        machine.World.Left <- started.World.Left
+        machine
 
 /// The walks taken in the first turn, with four times as many in each next one, and their length.
 let private walksBeside = 1024L, 100
@@ -135,25 +142,25 @@ let private beside
     }
 
 /// Explores. `others`: whether walks through other machines find something, in turns beside a search that gets large; it ends then. Raises `World.TooLarge` and
-/// (for initial values) `World.NoValue`, and `Search.CannotResume`.
+/// (for initial values) `World.NoValue`, `World.OrderMatters`, and `Search.CannotResume`.
 let run
     (options: Options)
     (started: Started)
     (placements: (Value * Value) list)
     (all: (Value * Value) list)
     (choice: Placements.Choice option)
-    (late: Set<Deferrable.Name>)
+    (attempt: Request.Attempt)
     (others: int -> bool)
     : Explored =
     let world = started.World
 
     let request: Request.Request =
         {
-            Started = started
+            Started = if attempt.UsesSymmetry then permuting started else started
             Placements = placements
             Choice = choice
-            Symmetric = options.Reductions.Contains Plan.Symmetry
-            Late = late
+            Symmetric = attempt.UsesSymmetry
+            Late = attempt.Deferred
             Workers = options.Workers
             AtOnce = options.AtOnce
             MaxStates = options.MaxStates
@@ -162,7 +169,7 @@ let run
             Memory =
                 options.Memory
                 |> Option.defaultWith (fun () -> System.GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 10L * 8L)
-            Identity = lazy (identity options world)
+            Identity = lazy (identity options world.Plan)
             Checkpoint = options.Checkpoint |> Option.map (fun path -> path, options.CheckpointEvery)
             Resume = options.Resume
             Cancel = options.Cancel
@@ -185,7 +192,7 @@ let run
     let request =
         if options.WalksBeside && not options.ContinueAfterViolation then
             { request with
-                Beside = Some(beside request all others)
+                Beside = Some(beside { request with Started = started } all others)
             }
         else
             request
@@ -200,6 +207,13 @@ let run
 
     // What was found is told all the same.
     started.World.Interrupt <- System.Threading.CancellationToken.None
+
+    let exercise = found.Exercise
+
+    let unmet () : Unmet list =
+        let machine = again world.Plan
+        machine.World.Interrupt <- options.Cancel
+        Exercise.unmet exercise machine all
 
     let fired = Dictionary<struct (string * int), int64>()
 
@@ -239,7 +253,8 @@ let run
         Blamed = found.Blamed
         ByWalk = found.ByWalk
         Walked = walked
-        Unmet = found.Unmet
+        Unmet = lazy unmet ()
+        Completed = found.Completed
         Sample = found.Sample |> Seq.map found.Store.Decode
         Census = found.Census
         Stopped = found.Stopped

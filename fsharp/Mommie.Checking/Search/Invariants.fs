@@ -187,14 +187,21 @@ let sizes (started: Started) (choice: Placements.Choice option) : int[] * int * 
      | Some choice -> LieCoverage.about started choice
      | None -> [||])
 
-/// Evaluates conditions. One per thread.
+/// Evaluates conditions, and tells `exercise` what of the invariants comes up. One per thread.
 [<Sealed>]
-type InvariantEvaluator(shared: SharedConditions, started: Started, choice: Placements.Choice option) =
+type InvariantEvaluator
+    (shared: SharedConditions, started: Started, choice: Placements.Choice option, ?exercise: Exercise.Exercise) =
     let store = shared.Store
+    let world = started.World
     let ctx = context started
     let notes = ReadLog()
+    let isInScript = ref false
+    let completion = lazy Completion.Completion started
+    do exercise |> Option.iter _.Watch(started.Compiler, isInScript)
 
-    let holds (p: Part) (view: View.View) : StateConditions.Truth =
+    let truthOf (p: Part) (view: View.View) : StateConditions.Truth =
+        // Reading the stage makes it part of the memo's key, so a muted evaluation never stands for one after the script.
+        isInScript.Value <- exercise.IsSome && world.StageAt >= 0 && view[world.StageAt].Number > 0L
         ctx.State <- view
         ctx.Me <- absent
         ctx.Frame <- Array.zeroCreate (max 1 p.Scope.Size)
@@ -208,6 +215,14 @@ type InvariantEvaluator(shared: SharedConditions, started: Started, choice: Plac
                     inside)
 
             not concerned || isTrue (p.Code ctx))
+
+    let holds (p: Part) (view: View.View) : StateConditions.Truth =
+        match truthOf p view with
+        | StateConditions.Truth.False when
+            world.Plan.Goal.IsSome && world.StageAt >= 0 && completion.Value.IsDeadEnd view
+            ->
+            StateConditions.Truth.True
+        | truth -> truth
 
     // How each part is evaluated.
     let invariants: (View.View -> StateConditions.Truth)[] =

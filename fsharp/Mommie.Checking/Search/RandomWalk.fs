@@ -344,9 +344,7 @@ let run (walks: Walks) (request: Request) : Found * Walked =
         let wanted = min request.Workers (max 1 (results.Length / 8))
 
         while walkers.Count < wanted do
-            match start request.Started.World.Plan with
-            | Ok started -> employ started
-            | Error _ -> invalidOp "a plan that started once does not start again"
+            employ (again request.Started.World.Plan)
 
         let taken = ref -1
 
@@ -391,7 +389,8 @@ let run (walks: Walks) (request: Request) : Found * Walked =
         Symmetry = common.Symmetry
         Uncovered = false
         Blamed = Set.empty
-        Unmet = []
+        Exercise = common.Exercise
+        Completed = common.Completed
         Sample = []
         Census = None
         ByWalk = false

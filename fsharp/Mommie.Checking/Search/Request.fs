@@ -61,6 +61,15 @@ let nextTurn (distinct: int64) (turn: Turn) : Turn =
         Number = turn.Number + 1
     }
 
+/// How much of the search reductions a search uses. One whose side condition fails makes the search start again with less.
+type Attempt =
+    {
+        /// the transitions that are put off
+        Deferred: Set<Deferrable.Name>
+        UsesSymmetry: bool
+        SkipsPlacements: bool
+    }
+
 /// What a search is asked for.
 type Request =
     {
@@ -116,8 +125,10 @@ and Found =
         Uncovered: bool
         /// transitions that cannot be put off; where something is wrong all that were, for then it is searched again without them
         Blamed: Set<Deferrable.Name>
-        /// what the invariants ask about and did not come up; nothing is known of what was searched before a checkpoint
-        Unmet: Result.Unmet list
+        /// what of the invariants came up
+        Exercise: Exercise.Exercise
+        /// whether some run completed the script of the MODEL's START, if it has one
+        Completed: bool
         /// some states, the same whichever thread came first
         Sample: int[] list
         /// what had been found, if it stopped early
@@ -126,6 +137,14 @@ and Found =
         ByWalk: bool
         /// why it stopped before everything was explored
         Stopped: string option
+    }
+
+/// The attempt that a request makes.
+let attemptOf (request: Request) : Attempt =
+    {
+        Deferred = request.Late
+        UsesSymmetry = request.Symmetric
+        SkipsPlacements = request.Choice.IsSome
     }
 
 /// Why a search stops that would take more memory than it may.

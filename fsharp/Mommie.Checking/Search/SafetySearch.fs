@@ -34,10 +34,10 @@ let private stepsBeside = 1_000L
 /// A START has already led to the interesting part, so its properties are walked as soon as the search has this many states.
 let private statesAfterStart: int64 = 2_000L
 
-/// Searches under these placements of faults. `written` is the program before *sinks*.
+/// Searches under these placements of faults.
 let search
     (options: Options)
-    (written: Program)
+    (resolved: ResolvedModel.ResolvedModel)
     (started: Started)
     (placements: (Value.Value * Value.Value) list)
     : Outcome =
@@ -67,7 +67,7 @@ let search
         lazy
             (plan.Temporal
              |> List.choose (fun p ->
-                 Liveness.Temporal.PropertyWalks.Of(options, written, world.Model, p)
+                 Liveness.Temporal.PropertyWalks.Of(options, resolved, p)
                  |> Option.map (fun w -> p, w)))
 
     let mutable walked = None
@@ -84,41 +84,45 @@ let search
 
     // What a reduction rests on is looked at while searching; where it fails, it is searched again with less of it. A violation of an earlier search
     // counts even if the last one finds none, for the machine made each step of its run again.
-    let rec search options choice late before =
-        let searched =
-            match choice with
-            | Some(c: Placements.Choice) -> c.Searched
-            | None -> placements
-
-        let e = run options started searched placements choice late walkProperties
+    let rec search (options: Options) (attempt: Request.Attempt) (before: Violation option) =
+        let covering = choice |> Option.filter (fun _ -> attempt.SkipsPlacements)
+        let searched = covering |> Option.fold (fun _ c -> c.Searched) placements
         let again = { options with Resume = None }
+        let eager = { attempt with Deferred = Set.empty }
+
+        let explored =
+            try
+                Some(run options started searched placements covering attempt walkProperties)
+            with OrderMatters ->
+                None
 
         // Told at once, so that nothing of this search takes memory during the next one.
-        let found () =
+        let found (e: Explored) =
             before
             |> Option.orElseWith (fun () ->
                 e.Fault
                 |> Option.bind (fun (paths, f) ->
-                    Reconstruction.tryRun started placements e late paths f
+                    Reconstruction.tryRun started placements e attempt.Deferred paths f
                     |> Option.map (Findings.violation started f)))
 
-        if e.Uncovered then
-            search again None late (found ())
-        elif e.Blamed.IsEmpty || e.ByWalk then
-            e, choice, late, before
-        elif e.Fault.IsSome then
+        match explored with
+        | None -> search again { attempt with UsesSymmetry = false } before
+        | Some e when e.Uncovered -> search again { attempt with SkipsPlacements = false } (found e)
+        | Some e when e.Blamed.IsEmpty || e.ByWalk -> e, attempt, before
+        | Some e when e.Fault.IsSome ->
             // A shorter run is worth as many states as it took to find this one, and no more.
-            match found () with
+            match found e with
             | Some v when not options.ContinueAfterViolation ->
-                let most =
-                    options.MaxStates
-                    |> Option.map (min e.Distinct)
-                    |> Option.defaultValue e.Distinct
-
-                search { again with MaxStates = Some most } choice Set.empty (Some v)
-            | before -> search again choice Set.empty before
-        else
-            search again choice (Deferrable.less world late e.Blamed) before
+                let most = options.MaxStates |> Option.fold min e.Distinct
+                search { again with MaxStates = Some most } eager (Some v)
+            | before -> search again eager before
+        | Some e ->
+            search
+                again
+                { attempt with
+                    Deferred = Deferrable.less world attempt.Deferred e.Blamed
+                }
+                before
 
     let probe () =
         let limited =
@@ -128,7 +132,7 @@ let search
                 Resume = None
             }
 
-        let e, _, _, _ as found = search limited choice Set.empty None
+        let e, _, _ as found = search limited (firstAttempt limited started) None
 
         Some found
         |> Option.filter (fun _ -> e.Fault.IsNone && e.Stopped.IsSome && (walkProperties 0 || walkProperties 1))
@@ -143,16 +147,19 @@ let search
             || options.SafetyOnly
         )
 
-    let e, searchedChoice, late, before =
+    let e, last, before =
         (if walksEarly then probe () else None)
-        |> Option.defaultWith (fun () -> search options choice (late options started) None)
+        |> Option.defaultWith (fun () -> search options (firstAttempt options started) None)
+
+    let searchedChoice = choice |> Option.filter (fun _ -> last.SkipsPlacements)
 
     let reductions =
         options.Reductions
         |> Set.filter (fun r ->
             match r with
             | Reduction.Placements -> choice.IsNone || searchedChoice.IsSome
-            | Reduction.Lazy -> not late.IsEmpty
+            | Reduction.Lazy -> not last.Deferred.IsEmpty
+            | Reduction.Symmetry -> last.UsesSymmetry
             | _ -> true)
 
     let before = before |> Option.filter (fun _ -> e.Fault.IsNone)

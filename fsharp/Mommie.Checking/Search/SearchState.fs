@@ -72,12 +72,14 @@ type SearchState(common: Common, spill: Spill) =
 /// The sum of a counter over all workers.
 let total (s: SearchState) (counter: Worker -> int64) : int64 = Seq.sumBy counter s.Workers
 
+/// A sample of the states found so far, whichever threads found them.
+let sample (s: SearchState) : int[] list =
+    s.Workers |> Seq.map _.Sample |> Sample.Of
+
 /// Adds workers until there are `wanted` of them.
 let ensureWorkers (s: SearchState) (wanted: int) : unit =
     while s.Workers.Count < wanted do
-        match start s.Request.Started.World.Plan with
-        | Ok started -> s.AddWorker started
-        | Error _ -> invalidOp "a plan that started once does not start again"
+        s.AddWorker(again s.Request.Started.World.Plan)
 
 /// Records the least fault of any worker, unless one is recorded already.
 let gatherFaults (s: SearchState) : unit =

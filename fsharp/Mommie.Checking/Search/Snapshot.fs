@@ -35,21 +35,56 @@ let private readFault (from: IO.BinaryReader) : Fault option =
                 Vector = Checkpoint.readNumbers from
             }
 
-let private writeLate (out: IO.BinaryWriter) (late: Set<Deferrable.Name>) =
-    out.Write late.Count
+let private writeAttempt (out: IO.BinaryWriter) (attempt: Attempt) : unit =
+    out.Write attempt.Deferred.Count
 
-    for role, transition in late do
+    for role, transition in attempt.Deferred do
         out.Write role
         out.Write transition
 
-/// Reads the deferred transitions, which come first in a checkpoint.
-let readLate (from: IO.BinaryReader) : Set<Deferrable.Name> =
-    [
-        for _ in 1 .. from.ReadInt32() do
-            let role = from.ReadString()
-            role, from.ReadString()
-    ]
-    |> Set.ofList
+    out.Write attempt.UsesSymmetry
+    out.Write attempt.SkipsPlacements
+
+/// Reads the attempt, which comes first in a checkpoint.
+let readAttempt (from: IO.BinaryReader) : Attempt =
+    let deferred: Deferrable.Name list =
+        [
+            for _ in 1 .. from.ReadInt32() do
+                let role = from.ReadString()
+                role, from.ReadString()
+        ]
+
+    let usesSymmetry = from.ReadBoolean()
+
+    {
+        Deferred = set deferred
+        UsesSymmetry = usesSymmetry
+        SkipsPlacements = from.ReadBoolean()
+    }
+
+/// What the report's warnings come from: the vacuity checks, and the sample of states.
+let private writeFindings (out: IO.BinaryWriter) (s: SearchState) : unit =
+    out.Write s.Common.Completed
+
+    for isMet in s.Common.Exercise.Met do
+        out.Write isMet
+
+    let sampled =
+        s.Workers |> Seq.collect _.Sample.States |> Seq.sortBy fst |> Array.ofSeq
+
+    out.Write sampled.Length
+
+    for fingerprint, vector in sampled do
+        out.Write fingerprint
+        Checkpoint.writeNumbers out (ReadOnlySpan vector)
+
+let private readFindings (from: IO.BinaryReader) (s: SearchState) : unit =
+    s.Common.Completed <- from.ReadBoolean()
+    s.Common.Exercise.Met <- [ for _ in s.Common.Exercise.Met -> from.ReadBoolean() ]
+
+    for _ in 1 .. from.ReadInt32() do
+        let fingerprint = from.ReadUInt64()
+        s.First.Sample.Add(fingerprint, Checkpoint.readNumbers from)
 
 let private writeVisited (out: IO.BinaryWriter) (visited: Visited) =
     out.Write visited.Count
@@ -67,7 +102,7 @@ let private remaining (s: SearchState) : Chunk[] =
     Array.append (s.Level |> Array.filter (fun chunk -> not (isNull chunk))) s.Aside.Chunks
 
 let private write (s: SearchState) (out: IO.BinaryWriter) : unit =
-    writeLate out s.Request.Late
+    writeAttempt out (attemptOf s.Request)
     out.Write s.Turn.After
     out.Write s.Turn.Number
     out.Write s.IsTurnDue
@@ -80,6 +115,7 @@ let private write (s: SearchState) (out: IO.BinaryWriter) : unit =
         out.Write(total s (fun w -> w.Fired[m]))
 
     writeFault out s.Fault
+    writeFindings out s
     let values = Checkpoint.ValueWriter out
 
     for g in 0 .. s.Width - 1 do
@@ -126,7 +162,7 @@ let save (s: SearchState) : unit =
         | Error reason -> s.Common.Stop(sprintf "the checkpoint %s could not be written: %s" path reason)
     | _ -> s.SinceSaved.Restart()
 
-/// Reads what follows the deferred transitions into a search that has not started.
+/// Reads what follows the attempt into a search that has not started.
 let readRest (s: SearchState) (from: IO.BinaryReader) : unit =
     let after = from.ReadInt64()
 
@@ -147,6 +183,7 @@ let readRest (s: SearchState) (from: IO.BinaryReader) : unit =
         s.First.Fired[m] <- from.ReadInt64()
 
     s.Fault <- readFault from
+    readFindings from s
     let values = Checkpoint.ValueReader from
 
     for g in 0 .. s.Width - 1 do

@@ -32,3 +32,14 @@ let describe (model: Model) (u: Unmet) : Diagnostic =
             $"LIES admits no {u.Text} in MODEL {model.Name}: Byzantine nodes can only repeat what honest nodes published"
         |> Diagnostic.withMend
             "Weaken its conditions, or widen INT, SEQ or DEPTH to include the values that it asks for."
+    | UnmetKind.NoValues fieldType ->
+        Diagnostic.warning
+            "MOM4021"
+            u.Span
+            $"Byzantine nodes can invent no {u.Text} in MODEL {model.Name}, which has no value of type {fieldType} for them"
+        |> Diagnostic.withMend (
+            if fieldType = "String" then
+                "Write the strings that they should use into the program, as in `ASSUME \"another\" != \"\";`."
+            else
+                $"Give {fieldType} a value in the MODEL."
+        )

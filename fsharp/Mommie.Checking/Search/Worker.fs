@@ -87,6 +87,9 @@ type Common(request: Request) =
     /// What of the invariants comes up.
     member val Exercise = Exercise.Exercise(world.Program, world.Plan.Invariants)
 
+    /// Whether some state within BOUND is past the script of the MODEL's START, or there is none.
+    member val Completed = world.StageAt < 0 with get, set
+
     member _.Symmetry = symmetry
     member _.Store = store
     member val Moves = shared
@@ -157,9 +160,8 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
     let generator = SuccessorGenerator(common.Moves, started)
 
     let evaluator =
-        common.Exercise.Watch started.Compiler
         started.World.Interrupt <- common.Interrupt
-        InvariantEvaluator(common.Conditions, started, common.Request.Choice)
+        InvariantEvaluator(common.Conditions, started, common.Request.Choice, common.Exercise)
 
     let sample = Sample()
 
@@ -193,6 +195,21 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
 
         if fault |> Option.forall (fun f -> rank candidate < rank f) then
             fault <- Some { candidate with Vector = Array.copy v }
+
+    let isInScript (v: int[]) : bool =
+        let g = store.Layout.GroupOf started.World.StageAt
+        (store.Interner(g).Value v[g]).[0].Number > 0L
+
+    // By move: within the script, it leads to dead ends only, and so does not count as fired.
+    let isUntaken: bool[] =
+        let untaken =
+            Mommie.Core.Model.Openings.resolution started.World.Model
+            |> Option.fold (fun _ -> _.Untaken) []
+
+        common.Moves.Moves
+        |> Array.map (fun move ->
+            not untaken.IsEmpty
+            && (Mommie.Core.Semantics.Guiding.cueFor started.World untaken move).IsSome)
 
     // Whether all invariants hold in an initial state (`changed` has all bits) or in a successor of `vector`.
     let allHold (v: int[]) (changed: uint64) : bool =
@@ -235,6 +252,9 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
         if common.Request.Choice.IsSome && not (evaluator.Repeatable(v, changed)) then
             common.Uncovered <- true
             common.Stop "the placements left out are not covered"
+
+        if not common.Completed && not (isInScript v) then
+            common.Completed <- true
 
         later v
 
@@ -332,7 +352,8 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
         generated <- generated + int64 successors.Generated
 
         for struct (move, count) in successors.Fired do
-            fired[move] <- fired[move] + int64 count
+            if not (isUntaken[move] && isInScript vector) then
+                fired[move] <- fired[move] + int64 count
 
         for struct (id, failure) in successors.Failures do
             found (FaultKind.Step(id, failure)) vector (fingerprintOf sum) 0UL

@@ -93,7 +93,9 @@ let files
     | Error ds -> Error ds
     | Ok emitted ->
         // What is compared is the state space of the invariants.
-        let exported = emitted.Models |> List.filter _.Plan.Live.IsNone
+        let exported =
+            emitted.Models
+            |> List.filter (fun m -> m.Plan.Temporal.IsEmpty || not m.Plan.Invariants.IsEmpty)
 
         let leftOut =
             emitted.Models
@@ -108,17 +110,16 @@ let files
         let established =
             exported
             |> List.map (fun m ->
-                let invariants = m.Plan.Invariants |> List.map _.Name
-
                 let r =
                     Checker.check
                         { defaults with
                             Reductions = Plan.stateReductions
                             ContinueAfterViolation = true
+                            SafetyOnly = true
                             Cancel = cancel
                         }
                         program
-                        { m.Plan.Model with Check = invariants }
+                        m.Resolved.Model
 
                 let refused why =
                     Diagnostic.error "MOM5208" m.Plan.Model.Span $"MODEL {m.Model} cannot be exported: {why}"

@@ -175,14 +175,8 @@ let private result (emitted: Emit.ModelEmission) (report: Report) verdict proper
             reductionNames
             |> List.filter (fun (r, _) -> stateReductions.Contains r)
             |> List.map snd
-        Bounds =
-            (plan.Limits |> List.map _.Text)
-            @ plan.Bounds
-            @ (if (RetireCheck.retired plan.Program.Nodes).IsEmpty then
-                   []
-               else
-                   [ "TLC does not look whether what is RETIREd is used again; verify does" ])
-        Limits = plan.Limits
+        Bounds = []
+        Limits = []
         Coverage = []
         Violation = violation
         ByWalk = false
@@ -197,6 +191,22 @@ let private result (emitted: Emit.ModelEmission) (report: Report) verdict proper
                 @ diagnostics
             )
     }
+
+/// How many of the initial choices of faults and EXTERNs TLC has no run for that completes the START, and how many there are.
+let private uncompleted (plan: Plan) (report: Report) : int * int =
+    let started = again plan
+    let within = StateConditions.bound started (context started)
+    let choices = System.Collections.Generic.Dictionary<uint64, bool>()
+
+    initial started (Result.defaultValue [] (placements started)) (fun state ->
+        if (within (View.Plain state)).IsTrue then
+            let chosen = Array.sub state 0 World.Place.first
+            choices[Value.fingerprint chosen] <- World.isInOpening started.World state)
+
+    let completed =
+        report.Loose |> Seq.filter _.Contains(Models.startCompleted) |> Seq.distinct
+
+    (choices.Values |> Seq.filter id |> Seq.length) - Seq.length completed, choices.Count
 
 /// The result for a temporal property out of what TLC said. A run is held against the definition of fairness, which the module says less of.
 let private concludeTemporal (emitted: Emit.ModelEmission) (live: Liveness) (report: Report) (exit: int option) =
@@ -216,6 +226,12 @@ let private concludeTemporal (emitted: Emit.ModelEmission) (live: Liveness) (rep
         with
         | World.NoValue(_, message, _)
         | World.TooLarge message -> Error message
+
+    let missing, all =
+        if model.Opening.IsSome && exit = Some 0 then
+            uncompleted plan report
+        else
+            0, 0
 
     let verdict, violation, diagnostics =
         match exit with
@@ -255,15 +271,26 @@ let private concludeTemporal (emitted: Emit.ModelEmission) (live: Liveness) (rep
                 undecided "no initial state is within BOUND"
             elif report.Loose |> Seq.exists (fun line -> line.Contains Models.boundCuts) then
                 undecided (property.Name + ": BOUND cut, and what happens outside is not known")
+            elif missing > 0 && missing = all then
+                let why = $"{property.Name}: {Liveness.FairRuns.lack model}"
+
+                Verdict.Undecided why,
+                None,
+                [
+                    Reporting.Findings.notDecided model property why (Liveness.FairRuns.fix model)
+                ]
             else
                 Verdict.Holds, None, []
         | Some _ -> Verdict.Undecided "TLC ended without a verdict", None, [ noVerdict model (complaint report) ]
 
     { result emitted report verdict [ property.Name ] violation diagnostics with
         Bounds =
-            plan.Bounds
-            @ Timeouts.describe model
-            @ [ $"PROPERTY {property.Name}: liveness search: {report.Distinct:N0} states" ]
+            [
+                yield! Timeouts.describe model
+                if missing > 0 && verdict.IsHolds then
+                    $"PROPERTY {property.Name}: {Liveness.FairRuns.lack model} with {missing} of the {all} choices of faults and EXTERN results"
+                $"PROPERTY {property.Name}: liveness search: {report.Distinct:N0} states"
+            ]
     }
 
 /// The result for the invariants of a MODEL out of what TLC said.
@@ -348,7 +375,7 @@ let private concludeInvariants (emitted: Emit.ModelEmission) (report: Report) (e
         | None, Some code ->
             let complete = report.Finished && code = 0 && report.Errors.Count = 0
 
-            if complete && plan.Invariants.IsEmpty then
+            if complete && not (Reporting.Findings.unchecked emitted.Resolved).IsEmpty then
                 Verdict.Undecided "the MODEL checks no property", None, []
             elif complete && report.Distinct = 0L then
                 Verdict.Undecided "no initial state is within BOUND", None, []
@@ -490,18 +517,24 @@ let checkModel (options: TlcOptions) (tools: Tools) (emitted: Emit.ModelEmission
         && options.Checkpoint.IsNone
         && not options.Recover
 
-    let results =
-        emitted
-        |> List.filter (fun e -> whole || e.Plan.Live.IsNone)
-        |> List.map (check options tools)
+    let resolved = emitted.Head.Resolved
+    let temporal, safety = emitted |> List.partition _.Plan.Live.IsSome
+    let first = check options tools safety.Head
 
-    let first =
-        match results with
-        | first :: _ -> first
-        | [] ->
-            { conclude emitted.Head (empty ()) None with
-                Checked = []
-            }
+    // As in `verify`, the PROPERTYs are searched only if no invariant, ASSERT or evaluation fails.
+    let results =
+        first
+        :: (if whole && not first.Verdict.IsViolated then
+                List.map (check options tools) temporal
+            else
+                [])
+        |> List.map (fun r ->
+            if r.Violation |> Option.exists (_.Trace >> (=) Trace.empty) then
+                r
+            else
+                Checker.confirmed resolved r)
+
+    let lines = BoundLines.describe resolved safety.Head.Plan resolved.OtherChecks
 
     let missing =
         let answered = results |> List.collect _.Checked
@@ -534,14 +567,22 @@ let checkModel (options: TlcOptions) (tools: Tools) (emitted: Emit.ModelEmission
                 [ what + ": " + String.concat ", " names ]
 
         match because "not checked in this mode" passedOver @ because "not emitted" notEmitted with
-        | [] -> Verdict.Holds
+        | [] ->
+            Checker.unresolved resolved.Model
+            |> Option.fold (fun _ -> Verdict.Undecided) Verdict.Holds
         | reasons -> Verdict.Undecided(String.concat "; " reasons)
 
     { first with
         Verdict = results |> List.map _.Verdict |> List.fold worst unanswered
         Checked = results |> List.collect _.Checked
-        Bounds = results |> List.collect _.Bounds |> List.distinct
-        Limits = results |> List.collect _.Limits |> List.distinct
+        Bounds =
+            [
+                yield! lines.All
+                if not (RetireCheck.retired resolved.Program.Nodes).IsEmpty then
+                    "TLC does not look whether what is RETIREd is used again; verify does"
+                yield! results |> List.collect _.Bounds |> List.distinct
+            ]
+        Limits = lines.Limits
         Violation = results |> List.tryPick _.Violation
         ByWalk = false
         Unmet = []

@@ -81,6 +81,10 @@ let describe (model: Model) : string list =
             let title = opening.Scenario.Title
             $"START {title}: every run begins with a shortest match of this SCENARIO"
 
-            for placement in opening.Resolved |> Option.toList |> List.collect _.Unmatched do
-                $"START {title}: no match with {placement}"
+            for found in Option.toList opening.Resolved do
+                for placement in found.Unmatched do
+                    $"START {title}: no match with {placement}"
+
+                if not found.Unfavourable.IsEmpty then
+                    $"""START {title}: some results of EXTERN {String.concat ", " found.Unfavourable} are left out: they allow no match, or only longer ones"""
     ]

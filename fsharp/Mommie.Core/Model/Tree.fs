@@ -505,6 +505,10 @@ type Resolution =
         Unmatched: string list
         /// why the search for one of those stopped early
         CutShort: string option
+        /// the EXTERNs of which some results, chosen before the first step, allow no match as short as other results do
+        Unfavourable: string list
+        /// the steps that the scenario admits, and that no match takes
+        Untaken: Cue list
     }
 
 /// A MODEL's `START s`. Until it is resolved, the MODEL has all runs from its initial states.

@@ -349,7 +349,7 @@ let node (v: Visitor) (n: Node) : unit =
     n.Init |> Option.iter (List.iter (statement v))
     List.iter (transition v) n.Transitions
 
-/// Visits everything in a program but its MODELs.
+/// Visits the parts of a program that its machines evaluate: not its MODELs, REACHABLEs and SCENARIOs.
 let program (v: Visitor) (p: Program) : unit =
     List.iter (expr v) p.Assumptions
     p.Faults @ p.Restarts |> List.choose _.AtMost |> List.iter (expr v)
@@ -357,16 +357,24 @@ let program (v: Visitor) (p: Program) : unit =
     List.iter (node v) p.Nodes
     p.Properties |> List.iter (_.Formula >> expr v)
 
+let private scenarioExprs (scenario: Scenario) : Expr list =
+    [
+        for step, _ in scenario.Outline do
+            match step with
+            | ScenarioStep.Gap -> ()
+            | ScenarioStep.Expect e -> e
+            | ScenarioStep.Take cues -> yield! List.choose _.Guard cues
+    ]
+
+/// Visits everything in a program but its MODELs.
+let declarations (v: Visitor) (p: Program) : unit =
+    program v p
+    p.Reachables |> List.iter (_.Condition >> expr v)
+    p.Scenarios |> List.collect scenarioExprs |> List.iter (expr v)
+
 /// The conditions of a MODEL's START.
 let openingExprs (m: Model) : Expr list =
-    [
-        for opening in Option.toList m.Opening do
-            for step, _ in opening.Scenario.Outline do
-                match step with
-                | ScenarioStep.Gap -> ()
-                | ScenarioStep.Expect e -> e
-                | ScenarioStep.Take cues -> yield! List.choose _.Guard cues
-    ]
+    Option.toList m.Opening |> List.collect (_.Scenario >> scenarioExprs)
 
 /// Visits everything in a MODEL.
 let model (v: Visitor) (m: Model) : unit =

@@ -10,6 +10,7 @@ open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
+open Mommie.Core.Semantics.ResolvedModel
 open Mommie.Core.Tla.Names
 open Mommie.Core.Tla.Scope
 
@@ -17,7 +18,8 @@ open Mommie.Core.Tla.Scope
 type ModelEmission =
     {
         Model: string
-        /// the plan of the MODEL, as the embedded checker has it: for its invariants, or for one temporal property
+        Resolved: ResolvedModel
+        /// the plan of the MODEL, as the embedded checker has it: for its invariants, one temporal property or one REACHABLE
         Plan: Plan.Plan
         /// the name of its module, without extension; its files are `Root.tla` and `Root.cfg`
         Root: string
@@ -41,14 +43,10 @@ type Emitted =
         Remarks: Diagnostic list
     }
 
-/// The MODEL's numbers that a module has as literals: SEQ, DEPTH, RESTARTS and DUPLICATES.
-let private limits (plan: Plan.Plan) =
-    try
-        match Start.start plan with
-        | Ok { World = world } -> world.Longest, world.Deepest, world.MostRestarts, world.MostDuplicates
-        | Error _ -> 1, 1, 1L, 0L
-    with World.TooLarge _ ->
-        1, 1, 1L, 0L
+/// RESTARTS and DUPLICATES, which a module has as literals.
+let private counts (plan: Plan.Plan) : int64 * int64 =
+    let settings = Result.defaultValue Settings.blank plan.Settings
+    settings.MostRestarts, settings.MostDuplicates
 
 /// What decides whether two MODELs can share a module: their states have the same components, and the same things are constants.
 let private shape (plan: Plan.Plan) =
@@ -75,7 +73,8 @@ let private shape (plan: Plan.Plan) =
     plan.PureChoices,
     kinds,
     (plan.Model.Carriers |> List.map fst |> List.sort),
-    limits plan
+    (plan.Sizes.Longest.Most, plan.Sizes.Deepest.Most),
+    counts plan
 
 /// READS whose answer is chosen, in expressions: TLA+ has no expression with several values.
 let private problems (plan: Plan.Plan) =
@@ -106,189 +105,227 @@ let private problems (plan: Plan.Plan) =
 
     plan.Problems @ List.collect inNode plan.Program.Nodes
 
+/// One machine of a MODEL, with the plan that its module is built from.
+type private Machine =
+    {
+        Owner: ResolvedModel
+        Check: Check
+        Layout: Plan.Plan
+    }
+
+    member this.Model: Model = this.Owner.Model
+
+let private machineOf (check: Check) (resolved: ResolvedModel) : Machine =
+    {
+        Owner = resolved
+        Check = check
+        Layout = resolved.EmittedPlan check
+    }
+
+let private fileName (program: Program) (sourceFile: string) : string =
+    match Path.GetFileName sourceFile with
+    | null
+    | "" -> program.Name + ".mommie"
+    | name -> OneLine.oneLine name
+
+/// Names and builds the modules of one program. A name depends on those that were taken before it.
+[<Sealed>]
+type private Emitter(program: Program, sourceFile: string) =
+    let taken = HashSet<string>()
+
+    let moduleName (prefix: string) (parts: string list) : string =
+        let preferred = prefix + String.concat "_" (List.map legal (program.Name :: parts))
+
+        let name =
+            Seq.append (Seq.singleton preferred) (Seq.initInfinite (fun i -> $"{preferred}_{i + 2}"))
+            |> Seq.find (fun n ->
+                not (reserved.Contains n)
+                && not (reservedModules.Contains n)
+                && not (taken.Contains(n.ToLowerInvariant())))
+
+        taken.Add(name.ToLowerInvariant()) |> ignore
+        name
+
+    let emission (plan: Plan.Plan) (name: string) : Emission =
+        let names = Names()
+        names.Global("module", name) |> ignore
+        let restarts, duplicates = counts plan
+
+        {
+            Plan = plan
+            File = fileName program sourceFile
+            Names = names
+            Restricted = set [ for lies in List.collect _.Lies program.Models -> lies.Record ]
+            FaultyChosen = program.Models |> List.exists _.Faulty.IsSome
+            Longest = plan.Sizes.Longest.Most
+            Deepest = plan.Sizes.Deepest.Most
+            MostRestarts = restarts
+            MostDuplicates = duplicates
+            Demands = HashSet<string>()
+            Candidates = List<Mommie.Core.Tla.Tree.Definition>()
+            Changing = HashSet<string>()
+            Problems = List<Diagnostic>()
+        }
+
+    let modelOf (e: Emission) (name: string, text: string) (machine: Machine, root: string) : ModelEmission =
+        let model =
+            { machine.Layout.Model with
+                ExternFree = machine.Model.ExternFree
+            }
+
+        let files = Models.build e name root { machine.Layout with Model = model }
+
+        {
+            Model = model.Name
+            Resolved = machine.Owner
+            Plan = machine.Owner.Plan(machine.Check, Plan.allReductions)
+            Root = root
+            Base = name
+            Emission = e
+            Atoms = files.Atoms
+            Files =
+                [
+                    name + ".tla", text
+                    root + ".tla", Printer.print files.Module
+                    root + ".cfg", files.Configuration
+                ]
+        }
+
+    /// One module for machines of one shape, and the files of the wanted MODELs among them. `claim` names their property, if they have
+    /// one. A module that is not the `isPlain` one of its claim is named after its first MODEL. Raises `Formula.Unsayable`.
+    member _.Group
+        (claim: string list, isPlain: bool, group: Machine list, isWanted: Model -> bool)
+        : ModelEmission list =
+        let name =
+            moduleName "" (if isPlain then claim else claim @ [ group.Head.Model.Name ])
+
+        let roots =
+            [
+                for machine in group -> machine, moduleName "MC" (machine.Model.Name :: claim)
+            ]
+
+        let invariants =
+            group
+            |> List.collect _.Layout.Invariants
+            |> List.distinctBy _.Name
+            |> List.sortBy (fun p -> program.Properties |> List.tryFindIndex (fun q -> q.Name = p.Name))
+
+        match roots |> List.filter (fun (machine, _) -> isWanted machine.Model) with
+        | [] -> []
+        | wanted ->
+            let e = emission group.Head.Layout name
+            let text = Printer.print (Modules.build e invariants name)
+            List.map (modelOf e (name, text)) wanted
+
+let private byShape (machines: Machine list) : Machine list list =
+    machines |> List.groupBy (_.Layout >> shape) |> List.map snd
+
+let private notEmitted (p: Property) (model: Model) (span: Span, why: string, fix: string) : Diagnostic =
+    Diagnostic.warning "MOM5001" span $"PROPERTY {p.Name} of MODEL {model.Name} is not emitted as TLA+: {why}"
+    |> Diagnostic.withMend $"{fix}; or CHECK the other properties by name to leave this one out."
+
+/// A temporal property has a machine, and so a module, of its own.
+let private ofProperty
+    (emitter: Emitter)
+    (models: ResolvedModel list)
+    (isWanted: Model -> bool)
+    (p: Property)
+    : (ModelEmission list * Diagnostic list) list =
+    let emitGroup (index: int) (group: Machine list) : ModelEmission list * Diagnostic list =
+        let refused (reason: Span * string * string) : ModelEmission list * Diagnostic list =
+            [],
+            [
+                for machine in group do
+                    if isWanted machine.Model then
+                        notEmitted p machine.Model reason
+            ]
+
+        try
+            match group.Head.Layout.Problems with
+            | [] -> emitter.Group([ p.Name ], (index = 0), group, isWanted), []
+            | problem :: _ -> refused (problem.Span, problem.Message, "Change that")
+        with Formula.Unsayable(span, why) ->
+            refused (
+                span,
+                why,
+                "Write the formula for the principals of a role, with HONEST, CORRECT and other conditions inside it"
+            )
+
+    models
+    |> List.filter (fun resolved -> List.contains p.Name resolved.Model.Check)
+    |> List.map (machineOf (Check.Property p))
+    |> byShape
+    |> List.mapi emitGroup
+
+let private unknownModels (program: Program) (names: string list) : Diagnostic list =
+    let declared = List.map (fun (m: Model) -> m.Name) program.Models
+
+    [
+        for name in List.except declared names ->
+            Diagnostic.error "MOM5003" Span.none $"the program has no MODEL {name}"
+            |> Diagnostic.withMend
+                $"""It has {(if declared.IsEmpty then
+                                 "none"
+                             else
+                                 String.concat ", " declared)}."""
+    ]
+
 /// Emits the MODELs named (all where none is named). `sourceFile`: the program's file; only its name is used.
 let emit (program: Program) (models: string list) (sourceFile: string) : Result<Emitted, Diagnostic list> =
-    let file =
-        match Path.GetFileName sourceFile with
-        | null
-        | "" -> program.Name + ".mommie"
-        | name -> OneLine.oneLine name
+    let isWanted (m: Model) : bool =
+        models.IsEmpty || List.contains m.Name models
 
-    // Where a program has no MODEL, there is nothing that could be checked.
-    let plans =
-        program.Models
-        |> List.map (fun m -> Plan.make Plan.allReductions program { m with ExternFree = false }, m)
-
-    let wanted =
-        plans
-        |> List.filter (fun (_, m) -> models.IsEmpty || List.contains m.Name models)
-
-    let unknown =
-        models
-        |> List.filter (fun name -> program.Models |> List.forall (fun m -> m.Name <> name))
-        |> List.map (fun name ->
-            Diagnostic.error "MOM5003" Span.none $"the program has no MODEL {name}"
-            |> Diagnostic.withMend (
-                "It has "
-                + (if program.Models.IsEmpty then
-                       "none."
-                   else
-                       (program.Models |> List.map _.Name |> String.concat ", ") + ".")
-            ))
+    let resolved = [ for m in program.Models -> ResolvedModel(program, m) ]
+    let safety = List.map (machineOf Check.Invariants) resolved
 
     let errors =
-        unknown @ (wanted |> List.collect (fst >> problems))
+        [
+            yield! unknownModels program models
+            for machine in safety |> List.filter (_.Model >> isWanted) do
+                yield!
+                    machine.Owner.Refusal
+                    |> Option.fold (fun _ -> _.Errors) (problems machine.Layout)
+        ]
         |> List.distinctBy (fun d -> d.Code, d.Span.StartLine, d.Span.StartColumn, d.Message)
 
-    if not errors.IsEmpty then
-        Error errors
-    else
-        // A MODEL of temporal properties alone has nothing that a module for invariants can check.
-        let groups =
-            plans
-            |> List.filter (fun (plan, _) -> plan.Temporal.IsEmpty || not plan.Invariants.IsEmpty)
-            |> List.groupBy (fst >> shape)
-            |> List.map snd
+    if errors.IsEmpty then
+        let emitter = Emitter(program, sourceFile)
 
-        let restricted =
-            program.Models
-            |> List.collect (fun m -> m.Lies |> List.map _.Record)
-            |> Set.ofList
+        // A MODEL of PROPERTYs alone still has ASSERTs and evaluation errors. Its module is named last, so that it takes no other's name.
+        let withoutInvariants, withInvariants =
+            safety
+            |> List.partition (fun machine -> machine.Layout.Invariants.IsEmpty && not machine.Layout.Temporal.IsEmpty)
 
-        let faultyChosen = program.Models |> List.exists (fun m -> m.Faulty.IsSome)
-        let taken = HashSet<string>()
+        let emitSafety (isFirst: bool) (machines: Machine list) : ModelEmission list =
+            byShape machines
+            |> List.mapi (fun index group -> emitter.Group([], isFirst && index = 0, group, isWanted))
+            |> List.concat
 
-        let moduleName (preferred: string) =
-            let name =
-                Seq.append (Seq.singleton preferred) (Seq.initInfinite (fun i -> $"{preferred}_{i + 2}"))
-                |> Seq.find (fun n ->
-                    not (reserved.Contains n)
-                    && not (reservedModules.Contains n)
-                    && not (taken.Contains(n.ToLowerInvariant())))
+        let forInvariants = emitSafety true withInvariants
 
-            taken.Add(name.ToLowerInvariant()) |> ignore
-            name
-
-        /// The module of plans of one shape.
-        let emission (plan: Plan.Plan) name =
-            let names = Names()
-            names.Global("module", name) |> ignore
-            let longest, deepest, restarts, duplicates = limits plan
-
-            {
-                Plan = plan
-                File = file
-                Names = names
-                Restricted = restricted
-                FaultyChosen = faultyChosen
-                Longest = longest
-                Deepest = deepest
-                MostRestarts = restarts
-                MostDuplicates = duplicates
-                Demands = HashSet<string>()
-                Candidates = List<Mommie.Core.Tla.Tree.Definition>()
-                Changing = HashSet<string>()
-                Problems = List<Diagnostic>()
-            }
-
-        let isWanted (m: Model) =
-            wanted |> List.exists (fun (_, w) -> w.Name = m.Name)
-
-        let modelOf (e: Emission) name text (plan: Plan.Plan, m: Model, root) own =
-            let files = Models.build e name root { plan with Model = m }
-
-            {
-                Model = m.Name
-                Plan = own m
-                Root = root
-                Base = name
-                Emission = e
-                Atoms = files.Atoms
-                Files =
-                    [
-                        name + ".tla", text
-                        root + ".tla", Printer.print files.Module
-                        root + ".cfg", files.Configuration
-                    ]
-            }
-
-        let forInvariants =
-            groups
-            |> List.mapi (fun i group ->
-                let first, firstModel = List.head group
-
-                let name =
-                    moduleName (legal program.Name + (if i = 0 then "" else "_" + legal firstModel.Name))
-
-                let e = emission first name
-
-                let invariants =
-                    program.Properties
-                    |> List.filter (fun p ->
-                        group
-                        |> List.exists (fun (plan, _) -> plan.Invariants |> List.exists (fun i -> i.Name = p.Name)))
-
-                let text = lazy (Modules.build e invariants name |> Printer.print)
-
-                let models =
-                    group
-                    |> List.map (fun (plan, m) -> plan, m, moduleName ("MC" + legal program.Name + "_" + legal m.Name))
-
-                models
-                |> List.filter (fun (_, m, _) -> isWanted m)
-                |> List.map (fun model -> modelOf e name text.Value model (Plan.make Plan.allReductions program)))
-
-        // A temporal property has a machine, and so a module, of its own.
         let forProperties =
             program.Properties
             |> List.filter (fun p -> not p.IsInvariant)
-            |> List.collect (fun p ->
-                plans
-                |> List.filter (fun (plan, _) -> plan.Temporal |> List.exists (fun t -> t.Name = p.Name))
-                |> List.map (fun (_, m) -> Plan.live Plan.allReductions program { m with ExternFree = false } p, m)
-                |> List.groupBy (fst >> shape)
-                |> List.mapi (fun i (_, group) ->
-                    let first, firstModel = List.head group
+            |> List.collect (ofProperty emitter resolved isWanted)
 
-                    let name =
-                        moduleName (
-                            legal program.Name
-                            + "_"
-                            + legal p.Name
-                            + (if i = 0 then "" else "_" + legal firstModel.Name)
-                        )
-
-                    let models =
-                        group
-                        |> List.map (fun (plan, m) ->
-                            plan, m, moduleName ("MC" + legal program.Name + "_" + legal m.Name + "_" + legal p.Name))
-                        |> List.filter (fun (_, m, _) -> isWanted m)
-
-                    let e = emission first name
-
-                    try
-                        let text = lazy (Modules.build e [] name |> Printer.print)
-
-                        models
-                        |> List.map (fun model ->
-                            modelOf e name text.Value model (fun m -> Plan.live Plan.allReductions program m p)),
-                        []
-                    with Formula.Unsayable(span, why) ->
-                        [],
-                        models
-                        |> List.map (fun (_, m, _) ->
-                            Diagnostic.warning
-                                "MOM5001"
-                                span
-                                $"PROPERTY {p.Name} of MODEL {m.Name} is not emitted as TLA+: {why}"
-                            |> Diagnostic.withMend
-                                "Write the formula for the principals of a role, with HONEST, CORRECT and other conditions inside it; or CHECK the other properties by name to leave this one out.")))
-
-        let all = List.concat forInvariants @ (forProperties |> List.collect fst)
+        let all =
+            forInvariants
+            @ emitSafety withInvariants.IsEmpty withoutInvariants
+            @ List.collect fst forProperties
 
         Ok
             {
                 Files = all |> List.collect _.Files |> List.distinct
                 Models = all
-                Remarks = forProperties |> List.collect snd
+                Remarks = List.collect snd forProperties
             }
+    else
+        Error errors
+
+/// The module whose only invariant is the negation of a REACHABLE. The MODEL must not be refused.
+let emitGoal (resolved: ResolvedModel) (goal: Reachable) (sourceFile: string) : Result<ModelEmission, Diagnostic list> =
+    let machine = machineOf (Check.Reachable goal) resolved
+
+    match problems machine.Layout with
+    | [] -> Ok (Emitter(resolved.Program, sourceFile).Group([ goal.Name ], true, [ machine ], (fun _ -> true))).Head
+    | errors -> Error errors

@@ -11,7 +11,7 @@ open Mommie.Testing
 
 let private planOf (text: string) : Plan.Plan =
     let program = typed text
-    Plan.live Plan.allReductions program program.Models.Head (List.last program.Properties)
+    Plans.live Plan.allReductions program program.Models.Head (List.last program.Properties)
 
 /// Compares the verdicts of a random program; returns those with and without its citations.
 let private compareOne (seed: int) : Verdict * Verdict =

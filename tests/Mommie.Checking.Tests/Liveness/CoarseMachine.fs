@@ -20,8 +20,8 @@ let private answers (limit: int64) (text: string) : Answer * Lazy<Answer> =
             MaxStates = Some limit
         }
 
-    Liveness.Stages.coarsely options (Plan.live options.Reductions program model property),
-    lazy (Liveness.Stages.check options program model property)
+    Liveness.Stages.coarsely options (Plans.live options.Reductions program model property),
+    lazy (Liveness.Stages.check options (ResolvedModel.ResolvedModel(program, model)) property)
 
 /// Each honest replica confirms a proposal once it knows of enough votes. The liar's votes arrive in any subset.
 let private voting (needed: int) (ints: string) : string =

@@ -55,7 +55,7 @@ let private recordingOf reductions program =
 /// Runs that come back to a state, and runs that end: random ones of the machine for a property, told.
 let private lassos seed reductions (program: Program) (property: Property) : Recording list =
     let model = program.Models.Head
-    let plan = Plan.live reductions program model property
+    let plan = Plans.live reductions program model property
     let dice = System.Random(seed: int)
 
     match Start.start plan with
@@ -148,7 +148,7 @@ let private lassos seed reductions (program: Program) (property: Property) : Rec
 
 /// Whether a step leads back among the states of the machine for a property, as far as `limit` of them are explored; how many steps there are.
 let private leadsBack reductions limit (program: Program) (property: Property) : bool * int =
-    let plan = Plan.live reductions program program.Models.Head property
+    let plan = Plans.live reductions program program.Models.Head property
 
     match Start.start plan with
     | Error ds -> failtestf "%A" ds

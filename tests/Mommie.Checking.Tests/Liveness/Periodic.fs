@@ -72,7 +72,11 @@ let private walked (text: string) : Violation option =
     let program = typed text
     let temporal = program.Properties |> List.find (fun p -> not p.IsInvariant)
 
-    Liveness.Temporal.PropertyWalks.Of(defaults, program, program.Models.Head, temporal)
+    Liveness.Temporal.PropertyWalks.Of(
+        defaults,
+        Mommie.Core.Semantics.ResolvedModel.ResolvedModel(program, program.Models.Head),
+        temporal
+    )
     |> Option.bind (fun walks -> walks.Take(1L, 10, 30L, 5_000L))
 
 /// A random program with EVERY and a temporal property.

@@ -222,7 +222,11 @@ let decide (limit: int64) (reductions: Set<Plan.Reduction>) (text: string) : Ver
             MaxStates = Some limit
         }
 
-    (Liveness.Stages.check options program program.Models.Head (List.last program.Properties)).Verdict
+    (Liveness.Stages.check
+        options
+        (ResolvedModel.ResolvedModel(program, program.Models.Head))
+        (List.last program.Properties))
+        .Verdict
 
 /// Compares the verdicts of a random program; returns those with and without its RETIREs.
 let private compareOne (seed: int) : Verdict * Verdict =

@@ -112,7 +112,11 @@ let private decide (reductions: Set<Plan.Reduction>) (text: string) : Verdict =
             MaxStates = Some 1_500L
         }
 
-    (Liveness.Stages.check options program program.Models.Head (List.last program.Properties)).Verdict
+    (Liveness.Stages.check
+        options
+        (ResolvedModel.ResolvedModel(program, program.Models.Head))
+        (List.last program.Properties))
+        .Verdict
 
 /// Compares the verdicts of a random program; returns those with TIMELY and without it.
 let private compareOne (seed: int) : Verdict * Verdict =

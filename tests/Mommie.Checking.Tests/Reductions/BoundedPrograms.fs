@@ -181,7 +181,7 @@ let private compareOne (seed: int) (text: string) : Outcome =
     let different = ResizeArray<string>()
     let mutable decided = 0
 
-    let shown = variables (Plan.make Plan.stateReductions program model)
+    let shown = variables (Plans.safety Plan.stateReductions program model)
 
     let holdsThat what (claim: unit -> unit) =
         decided <- decided + 1

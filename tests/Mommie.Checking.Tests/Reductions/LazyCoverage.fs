@@ -294,7 +294,7 @@ let tests =
                     let program = typed text
                     let model = program.Models.Head
                     let off = Plan.allReductions.Remove Plan.Sinks
-                    let plan = Plan.make off program model
+                    let plan = Plans.safety off program model
 
                     match start plan with
                     | Ok started ->

@@ -124,16 +124,18 @@ let tests =
                     match Reference.starting id resuming.Reductions program model with
                     | None -> failtest "not started"
                     | Some(started, placements) ->
-                        Expect.isNonEmpty (Explore.late resuming started) "what the checkpoint puts off"
+                        let saved = Explore.firstAttempt resuming started
+                        Expect.isNonEmpty saved.Deferred "what the checkpoint puts off"
+                        let other = { saved with Deferred = Set.empty }
 
                         Expect.throwsC
                             (fun () ->
-                                Explore.run resuming started placements placements None Set.empty (fun _ -> false)
+                                Explore.run resuming started placements placements None other (fun _ -> false)
                                 |> ignore)
                             (fun e ->
                                 match e with
                                 | Search.BreadthFirst.CannotResume reason ->
-                                    Expect.equal reason "it puts off other transitions" "why"
+                                    Expect.equal reason "it uses other reductions" "why"
                                 | e -> failtestf "%A" e)
 
                     let without =
@@ -229,7 +231,7 @@ let tests =
                             placements
                             placements
                             None
-                            (Deferrable.choose started.World Set.empty)
+                            (Explore.firstAttempt options started)
                             (fun _ -> false)
 
                     Expect.isSome found.Fault "an alarm"

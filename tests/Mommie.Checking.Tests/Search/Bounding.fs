@@ -37,7 +37,7 @@ let tests =
             test "where two members would be too many values, there is one, and the reason is said" {
                 let many = [ 0..120 ] |> List.map (sprintf "v%d") |> String.concat ", "
                 let r = check ((batch "").Replace("{ x, y }", "{ " + many + " }"))
-                Expect.isTrue (r.Bounds |> List.exists _.Contains("at most 1 members")) "one"
+                Expect.isTrue (r.Bounds |> List.exists _.Contains("at most 1 member ")) "one"
                 Expect.isTrue (r.Bounds |> List.exists _.Contains("more than 10,000 values of send.b")) "why"
             }
 

@@ -52,7 +52,7 @@ let byValue: IEqualityComparer<State> =
 
 /// What the MODEL starts from, and its placements of faults; `change` may make another plan of it. None where the plan cannot be started.
 let starting (change: Plan.Plan -> Plan.Plan) (reductions: Set<Plan.Reduction>) (program: Program) (model: Model) =
-    let plan = change (Plan.make reductions program model)
+    let plan = change (Mommie.Testing.Plans.safety reductions program model)
 
     if plan.Problems.IsEmpty then
         match start plan with

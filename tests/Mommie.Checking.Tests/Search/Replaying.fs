@@ -245,6 +245,31 @@ let tests =
                     | Replay.Outcome.Refused found -> Expect.isGreaterThan found.Step i found.Message
             }
 
+            test "a counterexample that does not replay leaves its MODEL undecided" {
+                let program, _ = flagship.Value
+                let resolved = ResolvedModel.ResolvedModel(program, program.Models.Head)
+                let found = Checker.check defaults program program.Models.Head
+                Expect.equal (Checker.confirmed resolved found).Verdict Verdict.Violated "as it was found"
+
+                let cutShort (v: Violation) : Violation =
+                    { v with
+                        Trace =
+                            { v.Trace with
+                                Steps = List.tail v.Trace.Steps
+                            }
+                    }
+
+                let result =
+                    Checker.confirmed
+                        resolved
+                        { found with
+                            Violation = Option.map cutShort found.Violation
+                        }
+
+                Expect.isTrue (result.Verdict.IsUndecided && result.Violation.IsNone) "without its first step"
+                Expect.equal (result.Diagnostics |> List.map _.Code) [ "MOM4032" ] "the warning"
+            }
+
             test "the order of what is a set says nothing" {
                 let program, r = flagship.Value
 

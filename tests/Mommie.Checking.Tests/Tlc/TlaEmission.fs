@@ -316,7 +316,7 @@ let tests =
                 for path, program in programsIn "specs" do
                     for m in (emittedFile path).Models |> List.filter _.Plan.Live.IsNone do
                         let plan =
-                            Plan.make
+                            Plans.safety
                                 Plan.allReductions
                                 program
                                 (program.Models |> List.find (fun x -> x.Name = m.Model))

@@ -40,18 +40,18 @@ let private exactStates (m: Emit.ModelEmission) : int64 =
             Reductions = defaults.Reductions.Remove Mommie.Core.Semantics.Plan.Lazy
         }
 
-    (Liveness.Stages.check options m.Plan.Program m.Plan.Model m.Plan.Live.Value.Property).States
+    (Liveness.Stages.check options m.Resolved m.Plan.Live.Value.Property).States
 
 /// What both say of each temporal property of the program, in words: the verdicts are compared here.
 let private agree limit name text =
-    let program, all = emissions text
+    let _, all = emissions text
 
     [
         for m in all do
             let live = m.Plan.Live.Value
 
             let ours =
-                Liveness.Stages.check { defaults with MaxStates = Some limit } program m.Plan.Model live.Property
+                Liveness.Stages.check { defaults with MaxStates = Some limit } m.Resolved live.Property
 
             match ours.Verdict with
             | Verdict.Undecided why -> yield "undecided: " + why
@@ -199,8 +199,7 @@ let private periodic: Test list =
                         { defaults with
                             MaxStates = Some 2_000L
                         }
-                        program
-                        program.Models.Head
+                        (Mommie.Core.Semantics.ResolvedModel.ResolvedModel(program, program.Models.Head))
                         property
 
                 if ours.Verdict.IsUndecided then

@@ -27,7 +27,7 @@ type Drawn =
 
 /// How many statements of liars a firing may take in at most, by the intakes of the plan: TLC tries every subset of them.
 let private taken (text: string) (program: Program) : int =
-    let plan = Plan.make Plan.stateReductions program program.Models.Head
+    let plan = Plans.safety Plan.stateReductions program program.Models.Head
 
     let members =
         Regex.Match(text, @"R = \{([^}]*)\}").Groups[1].Value.Split(',').Length

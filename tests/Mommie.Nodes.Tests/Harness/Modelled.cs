@@ -15,7 +15,7 @@ internal sealed class Modelled
         Tree = program;
         Model = model.Name;
         var reductions = SetModule.Empty<Plan.Reduction>();
-        var started = Start.start(Plan.make(reductions, program, model));
+        var started = Start.start(ResolvedModel.planOf(ResolvedModel.Check.Runs, reductions, program, model));
         Assert.True(started.IsOk, $"{program.Name}, MODEL {model.Name} cannot be started");
         var world = started.ResultValue.World;
         var allowed = Start.placements(started.ResultValue).ResultValue;
@@ -67,7 +67,12 @@ internal sealed class Modelled
     /// <summary>Whether the first MODEL has well-defined constants and an allowed fault placement.</summary>
     internal static bool CanStart(Core.Model.Tree.Program program)
     {
-        var plan = Plan.make(SetModule.Empty<Plan.Reduction>(), program, program.Models.Head);
+        var plan = ResolvedModel.planOf(
+            ResolvedModel.Check.Runs,
+            SetModule.Empty<Plan.Reduction>(),
+            program,
+            program.Models.Head
+        );
         return plan.Problems.IsEmpty
             && Start.start(plan) is { IsOk: true } started
             && Start.assumptions(started.ResultValue).IsEmpty

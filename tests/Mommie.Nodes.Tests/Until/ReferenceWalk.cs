@@ -36,7 +36,9 @@ internal sealed class ReferenceWalk
             .Typing.Typing.check(Core.Syntax.Parser.parseProgram("test.mommie", text).Item1!.Value)
             .Item1!.Value;
         var reductions = SetModule.OfArray([Plan.Reduction.Deliver]);
-        return Start.start(Plan.live(reductions, program, program.Models.Head, program.Properties.Head)).ResultValue;
+        return Start
+            .start(Mommie.Testing.Plans.live(reductions, program, program.Models.Head, program.Properties.Head))
+            .ResultValue;
     }
 
     /// <summary>Fires a transition, then delivers every statement and ends every promise whose UNTIL holds.</summary>

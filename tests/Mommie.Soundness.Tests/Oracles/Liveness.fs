@@ -42,7 +42,11 @@ let private decide (observe: Expr -> (Value.Value -> unit) option) (limit: int) 
     |> Option.filter (fun answer -> not answer.Verdict.IsUndecided)
 
 let private planOf (reductions: Set<Reduction>) (program: Program) : Plan =
-    live reductions program program.Models.Head (program.Properties |> List.find (fun p -> not p.IsInvariant))
+    Mommie.Testing.Plans.live
+        reductions
+        program
+        program.Models.Head
+        (program.Properties |> List.find (fun p -> not p.IsInvariant))
 
 let private answers = ConditionalWeakTable<Subject, Temporal.Answer option ref>()
 
@@ -76,7 +80,13 @@ let private without (off: Reduction list) (subject: Subject) (_: Temporal.Answer
 /// With a limit just below the size of the exact machine, the coarse one is searched.
 let private limited (subject: Subject) (answer: Temporal.Answer) : Verdict option =
     let limit = max 1 (int answer.States - 1)
-    Some (Stages.check (options allReductions limit) subject.Program subject.Model subject.Temporal.Value).Verdict
+
+    Some
+        (Stages.check
+            (options allReductions limit)
+            (ResolvedModel.ResolvedModel(subject.Program, subject.Model))
+            subject.Temporal.Value)
+            .Verdict
 
 let private coarse (subject: Subject) (_: Temporal.Answer) : Verdict option =
     Some (Stages.coarsely (options allReductions variantStates) (planOf allReductions subject.Program)).Verdict
@@ -171,7 +181,7 @@ let private invariantAsProperty (subject: Subject) : Outcome =
                 Timely = []
             }
 
-        verdictOf (live allReductions subject.Program subject.Model always)
+        verdictOf (Mommie.Testing.Plans.live allReductions subject.Program subject.Model always)
         |> Option.fold (fun _ -> expect (Show.expr subject.Program always.Formula) claim.Holds) Outcome.Skipped
 
     let space = subject.Space

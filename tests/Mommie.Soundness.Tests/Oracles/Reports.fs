@@ -16,12 +16,14 @@ let private negation (e: Expr) : Expr =
 
 let private safetyOf (program: Program) : ModelResult =
     budgeted (fun options -> Checker.check { options with SafetyOnly = true } program program.Models.Head)
+    |> replayed
 
 /// The verdict on the program's REACHABLE, as on the invariant that negates it.
-let private unreachabilityOf (program: Program) : Verdict =
+let unreachabilityOf (program: Program) : Verdict =
     match budgeted (fun options -> Reachability.check options "T.mommie" program program.Models.Head) with
     | [ _, Reachability.Answer.Reached _ ] -> Verdict.Violated
     | [ _, Reachability.Answer.Unreachable ] -> Verdict.Holds
+    | [ _, Reachability.Answer.Undecided why ] when why.Contains "does not replay" -> invalidOp why
     | _ -> Verdict.Undecided "it is neither reached nor unreachable"
 
 let private same (what: string) (expected: Verdict) (found: unit -> Verdict) : Outcome =

@@ -53,7 +53,7 @@ let private check (reductions: Set<Reduction>) (limit: int) (program: Program) :
         if deadline.IsCancellationRequested then
             raise TooSlowException
         else
-            result
+            replayed result
 
 /// The engine's verdicts on the claims, or on the error.
 let private verdicts (reductions: Set<Reduction>) (claims: CloseCalls.Claim list) (subject: Subject) : Outcome =
@@ -138,24 +138,24 @@ let private failsInLies (model: Model) (space: Space) : bool =
             || Span.isWithin condition.Span failure.Span)
     | _ -> false
 
-/// Whether the space ends with an error inside a negated pattern, of which a `bound` line warns.
-let private failsInNegation (program: Program) (space: Space) : bool =
-    let negated =
-        [
-            for _, looks in List.collect (Polarity.ofNode >> snd) program.Nodes do
-                for look in looks do
-                    if look.Sense.IsNegatedGuard then
-                        yield! Walk.patternExprs look.Pattern
-        ]
+/// Whether the space ends with an error in the trigger of a transition that a `bound` line about evaluation errors names.
+let private isAnnounced (program: Program) (space: Space) : bool =
+    let named =
+        Mommie.Testing.Plans.bounds program program.Models.Head
+        |> List.filter _.StartsWith("evaluation errors ")
+        |> List.collect (fun line -> List.ofArray (line.Substring(line.LastIndexOf ':' + 1).Split ','))
+        |> List.map _.Trim()
 
     let mayCause (failure: Firing.Failure) : Expr -> bool =
         Failures.exists program (fun e _ -> Span.same e.Span failure.Span || Span.isWithin e.Span failure.Span)
 
     match space.Ending with
     | Ending.Failed failure ->
-        List.exists (mayCause failure) negated
-        && (make stateReductions program program.Models.Head).Bounds
-           |> List.exists _.Contains("in a negated pattern")
+        program.Nodes
+        |> List.collect _.Transitions
+        |> List.exists (fun t ->
+            List.contains t.Name named
+            && List.exists (mayCause failure) (Walk.triggerExprs t))
     | _ -> false
 
 let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
@@ -167,7 +167,8 @@ let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
     elif Set.isEmpty (Set.intersect off stateReductions) then
         engine ()
     else
-        let plan = make (stateReductions - off) subject.Program subject.Model
+        let plan =
+            Mommie.Testing.Plans.safety (stateReductions - off) subject.Program subject.Model
 
         match explore subject.Recorder.Observe variantStates plan with
         | None -> Outcome.Skipped
@@ -180,9 +181,9 @@ let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
             | Outcome.Differs _ when
                 off.Contains Reduction.Deliver
                 && subject.Space.Ending.IsExhausted
-                && failsInNegation subject.Program space
+                && isAnnounced subject.Program space
                 ->
-                Outcome.Excused "a negated pattern is evaluated only on held statements"
+                Outcome.Excused "a bound line names the trigger whose error deliver hides"
             | outcome when off.Contains Reduction.Deliver ->
                 excusingQuorum subject.Program subject.Space space outcome
                 |> excusingLies subject
@@ -218,7 +219,7 @@ let private afterRewrite (rewrite: Rewrites.Rewrite) (subject: Subject) : Outcom
 
     rewrite.Apply subject.Program
     |> Option.bind (fun p ->
-        explore (fun _ -> None) variantStates (make stateReductions p p.Models.Head)
+        explore (fun _ -> None) variantStates (Mommie.Testing.Plans.safety stateReductions p p.Models.Head)
         |> Option.map (fun space -> p, space))
     |> Option.map (fun (rewritten, space) ->
         let after = "the rewritten program", space

@@ -80,7 +80,7 @@ let expect (what: string) (holds: bool) (verdict: Verdict) : Outcome =
 let excusingLies (subject: Subject) (outcome: Outcome) : Outcome =
     match outcome with
     | Outcome.Differs _ when
-        (Plan.make Plan.stateReductions subject.Program subject.Model).Bounds
+        Mommie.Testing.Plans.bounds subject.Program subject.Model
         |> List.exists _.EndsWith("is auditable by ANYONE")
         ->
         Outcome.Excused "a lie that passes an open auditor slot is auditable by ANYONE"
@@ -111,9 +111,16 @@ let budgeted (check: Options -> 'a) : 'a =
             Memory = Some(1L <<< 30)
         }
 
+/// The result, unless it has a counterexample that does not replay. That leaves it undecided, which the oracles would skip.
+let replayed (result: ModelResult) : ModelResult =
+    match result.Diagnostics |> List.tryFind (fun d -> d.Code = "MOM4032") with
+    | Some warning -> invalidOp warning.Message
+    | None -> result
+
 /// What `verify` reports about the program's invariants and temporal property.
 let verify (program: Program) : ModelResult =
     budgeted (fun options -> Mommie.Checking.Checker.check options program program.Models.Head)
+    |> replayed
 
 /// The program with the formula as the only temporal property that it checks. It has the fairness of the program's own,
 /// which stays unchecked since its strings count. Without one, the durations are FAIR.
@@ -146,7 +153,7 @@ let withTemporal (formula: Expr) (program: Program) : Program =
 
 /// The plan for the invariants of the program's MODEL.
 let safetyPlan (reductions: Set<Plan.Reduction>) (program: Program) : Plan.Plan =
-    Plan.make reductions program program.Models.Head
+    Mommie.Testing.Plans.safety reductions program program.Models.Head
 
 /// The machine of the program's MODEL with these reductions. None if the MODEL is ill-formed.
 let startOf (reductions: Set<Plan.Reduction>) (program: Program) : Start.Started option =
@@ -154,27 +161,27 @@ let startOf (reductions: Set<Plan.Reduction>) (program: Program) : Start.Started
     |> Option.filter _.Problems.IsEmpty
     |> Option.bind (Start.start >> Result.toOption)
 
-/// The program with the narrowest defaults of SEQ and DEPTH written into its MODEL. A default depends on the reductions and
-/// on the whole program, so most oracles would otherwise compare different MODELs.
-let private withLimits (program: Program) : Program option =
+/// The program with the narrowest defaults of SEQ and DEPTH written into its MODEL. A default depends on what is checked, so
+/// most oracles would otherwise compare different MODELs.
+let private withLimits (program: Program) : Program =
     let model = program.Models.Head
 
-    let stating (started: Start.Started) : Program =
+    let stating (sizes: Settings.Sizes) : Program =
         let limit (value: int) : Expr option =
             Some(Editing.make Types.TInt (IntLiteral(int64 value)))
 
         let stated =
             { model with
-                Longest = model.Longest |> Option.orElse (limit started.World.Longest)
-                Deepest = model.Deepest |> Option.orElse (limit started.World.Deepest)
+                Longest = model.Longest |> Option.orElse (limit sizes.Longest.Most)
+                Deepest = model.Deepest |> Option.orElse (limit sizes.Deepest.Most)
             }
 
         { program with Models = [ stated ] }
 
     if model.Longest.IsSome && model.Deepest.IsSome then
-        Some program
+        program
     else
-        startOf Set.empty program |> Option.map stating
+        stating (ResolvedModel.planOf ResolvedModel.Check.Runs Set.empty program model).Sizes
 
 /// The program with its START resolved. None if that is undecided, or if even the search without it takes too much work.
 let private resolved (program: Program) : Program option =
@@ -225,4 +232,4 @@ let private subjectOf (written: Program) (program: Program) : Subject option =
 
 /// The program as a subject, unless it is ill-formed or too large.
 let ofProgram (program: Program) : Subject option =
-    withLimits program |> Option.bind resolved |> Option.bind (subjectOf program)
+    withLimits program |> resolved |> Option.bind (subjectOf program)

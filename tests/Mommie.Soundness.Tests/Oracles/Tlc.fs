@@ -29,7 +29,16 @@ let private run (jvm: ResidentTlc.Jvm) (emitted: Emit.ModelEmission) : ModelResu
     |> Option.map (fun (exit, lines) ->
         let report = Output.empty ()
         List.iter (Output.Reader(Output.receive report, report.Loose.Add)).Line lines
-        Tlc.conclude emitted report (Some exit))
+        let result = Tlc.conclude emitted report (Some exit)
+
+        // The module of a REACHABLE has an invariant that no trace can name, and TLC may show no run at all.
+        if
+            emitted.Plan.Goal.IsSome
+            || result.Violation |> Option.forall (_.Trace >> (=) Trace.empty)
+        then
+            result
+        else
+            replayed (Mommie.Checking.Checker.confirmed emitted.Resolved result))
 
 let private has (code: string) (result: ModelResult) : bool =
     result.Diagnostics |> List.exists (fun d -> d.Code = code)
@@ -139,9 +148,56 @@ let private liveness (jvm: ResidentTlc.Jvm) (subject: Subject) : Outcome =
                 expect "TLC on Live" answer.Verdict.IsHolds result.Verdict)
     | _ -> Outcome.Skipped
 
+/// The MODEL as generated, with its default limits, has the checker's states.
+let private withDefaults (jvm: ResidentTlc.Jvm) (subject: Subject) : Outcome =
+    let model = subject.Written.Models.Head
+
+    if model.Opening.IsSome || model.Longest.IsSome && model.Deepest.IsSome then
+        Outcome.Skipped
+    else
+        let search (options: Options) : ModelResult =
+            Mommie.Checking.Checker.check
+                { options with
+                    Reductions = Plan.stateReductions
+                    SafetyOnly = true
+                }
+                subject.Written
+                model
+
+        match budgeted search with
+        | ours when ours.Verdict.IsHolds ->
+            ask jvm false subject.Written (fun theirs ->
+                if theirs.DistinctStates = ours.DistinctStates then
+                    expect "TLC with the default limits" true theirs.Verdict
+                else
+                    Outcome.Differs $"TLC has {theirs.DistinctStates} states, not {ours.DistinctStates}")
+        | _ -> Outcome.Skipped
+
+/// Within the script of a START only the checker looks for a witness, so there TLC may find none.
+let private reachability (jvm: ResidentTlc.Jvm) (subject: Subject) : Outcome =
+    let resolved = ResolvedModel.ResolvedModel(subject.Program, subject.Model)
+
+    let compare (goal: Reachable) : Outcome =
+        match
+            Emit.emitGoal resolved goal "T.mommie"
+            |> Result.toOption
+            |> Option.bind (run jvm)
+        with
+        | Some { Verdict = Verdict.Undecided _ }
+        | None -> Outcome.Skipped
+        | Some { Verdict = Verdict.Holds } when subject.Model.Opening.IsSome -> Outcome.Skipped
+        | Some theirs -> expect $"TLC on {goal.Name}" theirs.Verdict.IsHolds (Reports.unreachabilityOf subject.Program)
+
+    if subject.Space.Ending.IsExhausted then
+        combine (List.map compare resolved.Goals)
+    else
+        Outcome.Skipped
+
 /// The oracles that ask TLC.
 let oracles (jvm: ResidentTlc.Jvm) : Oracle list =
     [
         oracle 1 "TLC" (excusing (safety jvm))
+        oracle 1 "TLC: default limits" (excusing (withDefaults jvm))
+        oracle 1 "TLC: a REACHABLE" (excusing (reachability jvm))
         oracle 1 "liveness: TLC" (excusing (liveness jvm))
     ]

@@ -41,7 +41,7 @@ let private principals (choices: Choices) (program: Program) : (string * string)
 
 /// The MODEL's constants as literals.
 let private constants (program: Program) : string list =
-    match Start.start (Plan.make Set.empty program program.Models.Head) with
+    match Start.start (Mommie.Testing.Plans.safety Set.empty program program.Models.Head) with
     | Ok started ->
         [
             for c in program.Constants -> $"{c.Name} = {Show.value program started.World.Constants[c.Name]};"

@@ -38,7 +38,7 @@ let private instances (cancel: CancellationToken) (program: Program) : (string *
             $"MODEL {m.Name}", { m with Opening = None }
 
             for s in program.Scenarios |> List.filter (fun s -> s.RunsIn = m.Name) do
-                match Resolving.resolve options program (Resolving.searched m s) with
+                match Resolving.resolve options program (ResolvedModel.searching m s) with
                 | resolved, Some { Problem = None } -> $"MODEL {m.Name} after SCENARIO {s.Title}", resolved
                 | _ -> ()
 
@@ -64,7 +64,11 @@ let private plans (program: Program) (model: Model) (seed: int64) : Plan.Plan li
             usual.Nodes
             |> List.exists (fun n -> List.exists (Some >> Recorder.readsPool n) n.Node.Transitions)
         then
-            Plan.make (usual.Reductions.Remove Plan.Deliver) program { model with Faulty = Some nobody }
+            ResolvedModel.planOf
+                ResolvedModel.Check.Runs
+                (usual.Reductions.Remove Plan.Deliver)
+                program
+                { model with Faulty = Some nobody }
     ]
 
 let private bodiesOf (node: Node) : ((string * string option) * Statement list) list =

@@ -13,7 +13,7 @@ open Mommie.Core.Semantics.Value
 let private magic = "mommie checkpoint "
 
 /// What stands in a checkpoint, and in what order.
-let private version = "3"
+let private version = "4"
 
 /// Writes values, each different one once.
 [<Sealed>]
@@ -176,7 +176,7 @@ let load (path: string) (identity: string) (content: BinaryReader -> 'a) : Resul
                     Error
                         $"it is a checkpoint of version {first.Substring magic.Length}, and this version of the tool goes on from version {version}"
                 elif from.ReadString() <> identity then
-                    Error "it belongs to another program, MODEL or set of options"
+                    Error "it belongs to another program, MODEL, proof file or set of options"
                 else
                     Ok(content from)
     with

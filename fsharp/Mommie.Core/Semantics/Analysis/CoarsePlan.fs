@@ -22,7 +22,7 @@ let private readNonPositively (node: Node) : Set<string> =
                     look.Pattern.Record
         ]
 
-/// The abstraction of a plan made by `Plan.live`. Its states have the same components.
+/// The abstraction of a temporal property's plan. Its states have the same components.
 let make (exact: Plan) : Plan =
     // With EVERY, promises can alternate forever, and only arrival steps show that none has to be kept.
     let cycles =

@@ -153,6 +153,15 @@ type Plan =
         Model: Model
         /// the universe of String: the literals of the program as written, in order
         Strings: string list
+        /// the values of the MODEL's items, or why one has none
+        Settings: Result<Settings.Settings, Diagnostic list>
+        /// the limits on sequences and recursive records that this check has
+        Sizes: Settings.Sizes
+        /// the REACHABLE whose negation is the only invariant, if this is the plan of its search
+        Goal: Reachable option
+        /// The types whose values the search permutes (reduction *symmetry*). An evaluation then raises `OrderMatters` if the order of
+        /// these values hides an error from it.
+        Permuted: Type list
         /// the component `byz` is present: some BYZANTINE clause
         Byzantine: bool
         /// the components `mayCrash` and `crashed` are present: some CRASH clause, and a checked invariant or BOUND reads CORRECT or
@@ -176,15 +185,15 @@ type Plan =
         /// unbound opaque types that occur in the records looked at, and so have junk among the lies
         Junk: string list
         Nodes: NodePlan list
-        /// the temporal property for which this plan was made by `live`
+        /// the temporal property whose machine this is
         Live: Liveness option
         /// the invariants that are checked, in the order of their declarations
         Invariants: Property list
         /// the temporal properties that CHECK names, in the order of their declarations
         Temporal: Property list
-        /// what was restricted, as sentences for the summary; none is silent
+        /// what restricts this machine, as sentences for `BoundLines`
         Bounds: string list
-        /// those of the bounds that a line of the MODEL widens; what bounds sequences and records inside themselves is known later (`World.Limits`)
+        /// those of the bounds that a line of the MODEL widens, but for `Sizes`
         Limits: Restrictions.Limit list
         /// triggers that cannot be matched in any order, and the like
         Problems: Diagnostic list
@@ -223,36 +232,6 @@ let private patternExprs (isLive: bool) (s: Statement) : Expr list =
     | PublishStatement p when isLive -> Walk.selectorExprs s @ List.collect Walk.patternExprs (Option.toList p.Until)
     | Retire p -> Walk.patternExprs p
     | _ -> []
-
-/// Opaque types inside a type, records opened.
-let private opaqueTypes (program: Program) (t: Type) =
-    let rec go (seen: Set<string>) t : Set<string> =
-        match t with
-        | TOpaque o -> Set.singleton o
-        | TRecord r when seen.Contains r -> Set.empty
-        | TRecord r ->
-            program.Records
-            |> List.tryFind (fun (d: Record) -> d.Name = r)
-            |> Option.map (fun d ->
-                d.Fields
-                |> List.map (fun (f: Binder) -> go (seen.Add r) f.Type)
-                |> Set.unionMany)
-            |> Option.defaultValue Set.empty
-        | TPart(r, _) -> go seen (TRecord r)
-        | TSet t
-        | TSeq t
-        | TOption t -> go seen t
-        | TMap(k, v) -> go seen k + go seen v
-        | TTuple ts -> ts |> List.map (go seen) |> Set.unionMany
-        | TBool
-        | TInt
-        | TString
-        | TPrincipal
-        | TRole _
-        | TEnum _
-        | TBottom -> Set.empty
-
-    go Set.empty t
 
 let private nodePlan
     live
@@ -455,16 +434,6 @@ let private choosingUntils (program: Program) (chosen: Extern list) : Diagnostic
                     |> Diagnostic.withMend $"Read {e.Name} into a local before the PUBLISH, or define it in the MODEL."
     ]
 
-let private strings (program: Program) : string list =
-    [
-        for e in Walk.visited (fun visitor -> Walk.program visitor program) do
-            match e.Node with
-            | StringLiteral text -> text
-            | _ -> ()
-    ]
-    |> List.distinct
-    |> List.sort
-
 /// The functions that the program, the checked properties and the MODEL call.
 let private calledIn (isLive: bool) (program: Program) (model: Model) (properties: Property list) : Set<string> =
     let patterns =
@@ -484,8 +453,24 @@ let private calledIn (isLive: bool) (program: Program) (model: Model) (propertie
         @ (model.Lies |> List.collect _.Conditions |> List.map expressionCalls)
     )
 
-/// The plan for the invariants (None) or for one temporal property.
-let private makeFor (live: Property option) (reductions: Set<Reduction>) (written: Program) (model: Model) : Plan =
+/// What a plan takes from its resolved MODEL.
+type internal Given =
+    {
+        Strings: string list
+        Settings: Result<Settings.Settings, Diagnostic list>
+        /// whether nodes record what EXTERNs return (see `Returned`)
+        Records: bool
+    }
+
+/// The plan for the invariants (None) or for one temporal property. Only `ResolvedModel` calls this, and it sets the `Sizes`.
+/// Works on any program that typing accepted; `Problems` says what checking cannot be done with.
+let internal layOut
+    (given: Given)
+    (live: Property option)
+    (reductions: Set<Reduction>)
+    (written: Program)
+    (model: Model)
+    : Plan =
     let program, model = IssuerSets.normalize written model
 
     // Ghost code may read and write what these reductions take to be private to a node, unread or unchanged.
@@ -503,7 +488,14 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
             else
                 IssuerSets.inProperty written p)
 
-    let program = Restarts.inModel model program
+    let program =
+        Restarts.inModel
+            model
+            (if given.Records then
+                 Returned.record program model
+             else
+                 program)
+
     let definitions = model.Externs |> List.map (fun d -> d.Name, d) |> Map.ofList
 
     let isDefined f = definitions.ContainsKey f
@@ -578,12 +570,10 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
     let looked = inOrder looked
 
     let junk =
-        looked
-        |> List.map (fun r -> opaqueTypes program (TRecord r))
-        |> Set.unionMany
-        |> fun used ->
-            program.OpaqueTypes
-            |> List.filter (fun o -> used.Contains o && not (bound.Contains o))
+        let used = looked |> List.collect (TRecord >> Restrictions.typesIn program)
+
+        program.OpaqueTypes
+        |> List.filter (fun o -> List.contains (TOpaque o) used && not (bound.Contains o))
 
     let byzantine =
         program.Faults
@@ -637,7 +627,11 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
         Program = program
         LeftOut = leftOut
         Model = model
-        Strings = strings written
+        Strings = given.Strings
+        Settings = given.Settings
+        Sizes = Settings.small
+        Goal = None
+        Permuted = []
         Byzantine = byzantine
         Crashes =
             (readsCorrect || Openings.crashes model || not (reductions.Contains Crash))
@@ -658,11 +652,7 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
         Live = live |> Option.map (liveness program retire cite)
         Invariants = invariants
         Temporal = temporal
-        Bounds =
-            Restrictions.bounds model byzantine externs junk
-            @ Openings.describe model
-            @ SkippedChecks.describe written
-            @ Restrictions.leftOut leftOut
+        Bounds = Restrictions.bounds model byzantine externs junk
         Limits =
             Restrictions.limits
                 { program with
@@ -678,16 +668,6 @@ let private makeFor (live: Property option) (reductions: Set<Reduction>) (writte
             @ IssuerSets.problems live.IsSome program model
             @ (if live.IsSome then choosingUntils program chosen else [])
     }
-
-/// Decides the state of the MODEL. `reductions` are those switched on.
-/// Works on any program that typing accepted; `Problems` says what checking cannot be done with.
-let make (reductions: Set<Reduction>) (program: Program) (model: Model) : Plan = makeFor None reductions program model
-
-/// Decides the state of the machine in which one temporal property of the MODEL is checked (docs/semantics.md, Liveness): crashes are
-/// steps, nothing is left out, liars' statements are available. Of `reductions`, *deliver* and *refraction* count.
-let live (reductions: Set<Reduction>) (program: Program) (model: Model) (property: Property) : Plan =
-    let kept = Set.intersect reductions (Set.ofList [ Deliver; Refraction ])
-    makeFor (Some property) (kept.Add Lies) program model
 
 /// Why a plan with problems is not checked, in a few words.
 let hinders (plan: Plan) : string =

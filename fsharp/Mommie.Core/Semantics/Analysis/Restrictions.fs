@@ -9,28 +9,38 @@ open Mommie.Core.Model.Tree
 /// A bound that keeps the MODEL finite, with the line of a MODEL that widens it.
 type Limit = { Text: string; Widen: string }
 
-/// Whether values of a type have others inside, records opened, that satisfy the condition.
-let private holds (condition: Type -> bool) (program: Program) (t: Type) =
-    let rec go (seen: Set<string>) t =
-        condition t
-        || (match t with
-            | TRecord r
-            | TPart(r, _) ->
-                not (seen.Contains r)
-                && (program.Records
-                    |> List.tryFind (fun (d: Record) -> d.Name = r)
-                    |> Option.exists (fun d -> d.Fields |> List.exists (fun (f: Binder) -> go (seen.Add r) f.Type)))
-            | TSet t
-            | TSeq t
-            | TOption t -> go seen t
-            | TMap(k, v) -> go seen k || go seen v
-            | TTuple ts -> List.exists (go seen) ts
-            | _ -> false)
+/// The types inside a type, with records opened, itself among them.
+let typesIn (program: Program) (t: Type) : Type list =
+    let found = System.Collections.Generic.HashSet<Type>()
 
-    go Set.empty t
+    let rec visit (t: Type) : Type list =
+        if found.Add t then
+            t
+            :: (match t with
+                | TRecord name ->
+                    (program.Records |> List.find (fun r -> r.Name = name)).Fields
+                    |> List.collect (_.Type >> visit)
+                | TPart(name, _) -> visit (TRecord name)
+                | TSet item
+                | TSeq item
+                | TOption item -> visit item
+                | TMap(key, value) -> List.collect visit [ key; value ]
+                | TTuple items -> List.collect visit items
+                | _ -> [])
+        else
+            []
 
-let private hasInt = holds (fun t -> t = TInt)
-let private hasString = holds (fun t -> t = TString)
+    visit t
+
+/// Whether a record of the type can hold another.
+let isRecursive (program: Program) (record: string) : bool =
+    (program.Records |> List.find (fun r -> r.Name = record)).Fields
+    |> List.exists (_.Type >> typesIn program >> List.contains (TRecord record))
+
+let private hasInt (program: Program) : Type -> bool = typesIn program >> List.contains TInt
+
+let private hasString (program: Program) : Type -> bool =
+    typesIn program >> List.contains TString
 
 /// The INT range as the summary prints it, where it is made of literals.
 let private showInts (e: Expr) =
@@ -138,16 +148,3 @@ let bounds (model: Model) byzantine adversarial junk =
         if model.Faulty.IsSome then
             yield "FAULTY fixes who is faulty"
     ]
-
-/// What *sinks* left out, as one sentence.
-let leftOut (pruned: Sinks.LeftOut) =
-    let each kind names =
-        names |> List.map (fun name -> kind + " " + name)
-
-    match
-        each "transition" (pruned.Transitions |> List.map snd)
-        @ each "variable" (pruned.Variables |> List.map snd)
-        @ each "published" pruned.Records
-    with
-    | [] -> []
-    | names -> [ "nothing checked depends on " + String.concat ", " names + ": left out" ]

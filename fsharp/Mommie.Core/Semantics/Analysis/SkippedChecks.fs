@@ -1,6 +1,8 @@
 /// The checks that a search for invariants skips or approximates. Each becomes a `bound` line, whatever CHECK lists.
-module internal Mommie.Core.Semantics.SkippedChecks
+module Mommie.Core.Semantics.SkippedChecks
 
+open Mommie.Core.Text
+open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 
@@ -27,37 +29,112 @@ let private ofLoops (node: Node) : string list =
     ]
 
 /// The expressions that are evaluated for each statement that a pattern examines.
-let private perStatement (p: Pattern) : Expr list =
+let internal perStatement (p: Pattern) : Expr list =
     let own = patternBinders p |> List.map _.Name |> Set.ofList
 
     Walk.patternExprs { p with Where = [] }
     |> List.filter (fun e -> not (Set.intersect own (Walk.localNames e)).IsEmpty)
     |> List.append p.Where
 
-/// Overflow is left out: it would put the line under nearly every quorum size.
-let private ofUnevaluated (program: Program) (node: Node) : string list =
-    let mayFail (exprs: Expr list) : bool =
-        exprs
-        |> List.exists (Failures.exists program (fun _ kind -> not (kind.IsOverflow || kind.IsEmptyQuorum)))
+/// Whether an evaluation may fail in some states and not in others. Arithmetic on constants is left out, such as a quorum's size.
+let internal mayFail (program: Program) (model: Model) : Expr -> bool =
+    Failures.exists program (fun e kind ->
+        match e.Node with
+        | CallPure(name, _)
+        | CallReads(name, _) -> not (Returned.isTotal program model name)
+        | _ when kind.IsEmptyQuorum ->
+            Failures.patternsOf e
+            |> List.choose Failures.quorumSize
+            |> List.exists (Reads.isClosed >> not)
+        | _ -> not (kind.IsOverflow && Reads.isClosed e))
+
+/// Whether a KNOWN that finds a statement lets the guard skip something that may fail. A node that holds less would evaluate that.
+let rec private skipsFailure (program: Program) (model: Model) (node: Node) (e: Expr) : bool =
+    let knows (inner: Expr) : bool =
+        not (Reads.known (Reads.atNode node [ inner ])).IsEmpty
+
+    let skips (inner: Expr) : bool =
+        match inner.Node, Failures.callee program inner with
+        | Binary(BinaryOp.Or, a, b), _ -> knows a && mayFail program model b
+        | Quantified(Quantifier.Exists, _, body), _ -> knows body && mayFail program model inner
+        | Known p, _ -> List.exists (mayFail program model) (perStatement p)
+        | CallNodeFunction _, Some f -> skipsFailure program model node f.Body
+        | _ -> false
+
+    Walk.exists skips e
+
+let private isQuorum (p: Pattern) : bool = (Failures.quorumSize p).IsSome
+
+/// How *deliver* and *lies* can hide an evaluation error in the trigger of a transition, as the ends of sentences.
+let private hiding
+    (program: Program)
+    (model: Model)
+    (node: Node)
+    (t: Transition, looks: Polarity.Look list)
+    : string list =
+    let hasPartial (isConcerned: Polarity.Look -> bool) : bool =
+        looks
+        |> List.exists (fun look ->
+            isConcerned look
+            && List.exists (mayFail program model) (perStatement look.Pattern))
 
     [
-        for p in RetireCheck.publishes node do
+        if hasPartial _.Sense.IsNegatedGuard then
+            "in a negated pattern are found only for statements that its node holds"
+        if
+            looks |> List.exists (fun look -> look.Sense.IsPositive && not look.IsTrigger)
+            && List.exists (skipsFailure program model node) (Walk.triggerExprs t)
+        then
+            "that a successful KNOWN skips are found only in states in which it cannot succeed"
+        if
+            program.Faults |> List.exists _.Kind.IsByzantine
+            && hasPartial (_.Pattern >> isQuorum)
+        then
+            "in a quorum's conditions are found only for lies that can complete it"
+    ]
+
+let private hidden (program: Program) (model: Model) : (string * string) list =
+    [
+        for node in program.Nodes do
+            for t, looks in snd (Polarity.ofNode node) do
+                for how in hiding program model node (t, looks) -> how, t.Name
+    ]
+
+/// Whether a `bound` line says that the reductions can hide an evaluation error of this transition, at this place.
+let announces (program: Program) (model: Model) (transition: string) (error: Span) : bool =
+    let isIn: Expr list -> bool =
+        List.exists (Failures.exists program (fun e _ -> Span.same e.Span error))
+
+    let triggers =
+        [
+            for t in List.collect _.Transitions program.Nodes do
+                if t.Name = transition then
+                    yield! Walk.triggerExprs t
+        ]
+
+    (hidden program model |> List.exists (snd >> (=) transition) && isIn triggers)
+    || isIn (List.collect _.Conditions model.Lies)
+
+let private ofUnevaluated (program: Program) (model: Model) : string list =
+    let anyMayFail: Expr list -> bool = List.exists (mayFail program model)
+
+    [
+        for p in List.collect RetireCheck.publishes program.Nodes do
             if
-                mayFail (
+                anyMayFail (
                     List.collect Walk.patternExprs (Option.toList p.Until)
                     @ List.collect Walk.citationExprs p.Citing
                 )
             then
                 "evaluation errors in UNTIL and CITING are not checked"
-        for t in node.Transitions do
-            if mayFail (t.Delay |> Option.bind _.Times |> Option.toList) then
+        for t in List.collect _.Transitions program.Nodes do
+            if anyMayFail (t.Delay |> Option.bind _.Times |> Option.toList) then
                 $"evaluation errors in the delay of {t.Name} are not checked"
-        for t, looks in snd (Polarity.ofNode node) do
-            if
-                looks
-                |> List.exists (fun look -> look.Sense.IsNegatedGuard && mayFail (perStatement look.Pattern))
-            then
-                $"evaluation errors in a negated pattern of {t.Name} are found only for statements that its node holds"
+        for how, transitions in List.groupBy fst (hidden program model) do
+            $"""evaluation errors {how}: {transitions |> List.map snd |> List.distinct |> String.concat ", "}"""
+        for lies in model.Lies do
+            if anyMayFail lies.Conditions then
+                $"evaluation errors in LIES {lies.Record} are found only for lies that a pattern examines"
     ]
 
 /// A lie is taken in with ANYONE for an auditor slot that is not closed, and then satisfies the type's other slots too.
@@ -78,11 +155,11 @@ let private ofLies (node: Node) : string list =
     ]
 
 /// The lines for a program as it was written.
-let describe (program: Program) : string list =
+let describe (program: Program) (model: Model) : string list =
     let hasLies = program.Faults |> List.exists _.Kind.IsByzantine
 
     ofRetire program
     @ List.collect ofLoops program.Nodes
-    @ List.collect (ofUnevaluated program) program.Nodes
+    @ ofUnevaluated program model
     @ (if hasLies then List.collect ofLies program.Nodes else [])
     |> List.distinct

@@ -71,6 +71,9 @@ and history program (h: Value) =
 /// A typed expression as the language writes it (one line, only the parentheses it needs).
 let rec expr (program: Program) (e: Expr) : string = at program 0 e
 
+/// The same as an operand of any operator: in parentheses, unless it is a name, a literal or a call.
+and operand (program: Program) (e: Expr) : string = at program 10 e
+
 and private at (program: Program) (level: int) (e: Expr) : string =
     let show = at program 0
     let all es = es |> List.map show |> list

@@ -82,8 +82,8 @@ let entries: CatalogueEntry list =
             "MOM4011"
             "universe too large to enumerate"
             "There are too many possible Byzantine statements, inputs, EXTERN results or statement sets for one \
-             firing. Shrink the MODEL, bound `INT`, or restrict Byzantine nodes with `LIES`, which the summary then \
-             reports."
+             firing. Lower `DEPTH` or `SEQ AT MOST`, narrow `INT`, or use fewer principals. `LIES` helps if it fixes a \
+             field, or limits the size of a set whose possible members are few enough to list."
             "RECORD Vote { SET<Cert> prepared; }   MODEL m { LIES Vote v {{ WHERE COUNT(v.prepared) <= 1; }} }"
             "model-checking.md"
         entry
@@ -154,9 +154,10 @@ let entries: CatalogueEntry list =
             "language.md, Transitions"
         entry
             "MOM4021"
-            "LIES admits no record"
-            "No record in the MODEL's universe satisfies this LIES, so Byzantine nodes can only repeat what honest \
-             nodes published. The usual cause is an integer outside INT. To rule out one record type on purpose, \
+            "Byzantine nodes can invent no record"
+            "No record in the MODEL's universe satisfies this LIES, or a field of the record has no value at all. \
+             Byzantine nodes can then only repeat what honest nodes published. The usual causes are an integer outside \
+             INT, and a String field in a program without string literals. To rule out one record type on purpose, \
              write `WHERE FALSE;`."
             "MODEL m { INT 0 .. 1;  LIES Vote v {{ term == 2; }} }"
             "model-checking.md, Vacuity"
@@ -219,7 +220,7 @@ let entries: CatalogueEntry list =
             "MOM4030"
             "cannot resume from checkpoint"
             "Resuming needs an undamaged checkpoint and the same tool version, program, MODEL and options \
-             (reductions, checked properties, --continue). Nothing is searched."
+             (reductions, checked properties, --continue, and the proof file under --lemmas). Nothing is searched."
             "mommie verify --model two --resume two.checkpoint Changed.mommie"
             "commands.md, verify"
         entry
@@ -229,6 +230,14 @@ let entries: CatalogueEntry list =
              continues; one that reads a pipe ends with exit code 2."
             "echo r1.Lead | mommie explore P.mommie"
             "model-checking.md, Exploring a run"
+        entry
+            "MOM4032"
+            "a counterexample does not replay"
+            "Every counterexample is replayed on the reference semantics before it is shown. This one was refused, so \
+             the checker has a bug, and the MODEL is undecided. Please report the program. Turning reductions off may \
+             give a verdict."
+            "mommie verify --no-reduce symmetry --no-reduce lazy Program.mommie"
+            "model-checking.md, Reading a counterexample"
         entry
             "MOM4101"
             "malformed trace"

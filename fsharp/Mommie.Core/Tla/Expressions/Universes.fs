@@ -20,6 +20,14 @@ type Whose =
 let isBound (e: Emission) (opaque: string) =
     e.Plan.Model.Carriers |> List.exists (fun (t, _) -> t = opaque)
 
+/// The roles whose nodes record the values of an opaque type that EXTERNs return.
+let private recorders (e: Emission) (opaque: string) : string list =
+    [
+        for n in e.Program.Nodes do
+            if n.Variables |> List.exists (fun v -> v.Name = Returned.variableFor opaque) then
+                n.Role
+    ]
+
 /// The constant that stands for an unbound opaque type's junk value, and for its two values.
 let junk (e: Emission) (opaque: string) =
     Name(e.Demand("junk " + opaque, "junk" + legal opaque))
@@ -84,12 +92,10 @@ let rec ofType (e: Emission) (whose: Whose) (path: string list) (t: Type) : Expr
             |> fun d -> d.Members |> List.map String
         )
     | TOpaque o ->
-        if isBound e o then
-            Name(e.Names.Global(Key.opaque o, o))
-        else
-            match whose with
-            | Inputs -> Set []
-            | Liars -> Name(e.Demand("values " + o, legal o + "Lies"))
+        match whose with
+        | Liars when not (isBound e o && (recorders e o).IsEmpty) -> Name(e.Demand("values " + o, legal o + "Lies"))
+        | _ when isBound e o -> Name(e.Names.Global(Key.opaque o, o))
+        | _ -> Set []
     | TRecord r
     | TPart(r, _) ->
         if (path |> List.filter ((=) r) |> List.length) > e.Deepest then
@@ -169,8 +175,8 @@ let recordDefinition (e: Emission) (whose: Whose) (record: string) (around: stri
         Source = Some $"{e.File}:{declared.Span.StartLine}"
     }
 
-/// The values of an unbound opaque type that a liar can name in a state.
-let opaqueDefinition (e: Emission) (opaque: string) (name: string) : Definition =
+/// The values of an unbound opaque type that follow from the universe of inputs and the histories.
+let private unboundLies (e: Emission) (opaque: string) : Expr =
     let returning answer =
         e.Program.Externs
         |> List.filter (fun (x: Extern) -> x.Result = Some(TOpaque opaque) && e.Plan.Answers[x.Name] = answer)
@@ -247,7 +253,8 @@ let opaqueDefinition (e: Emission) (opaque: string) (name: string) : Definition 
         |> List.collect (fun x ->
             let a = e.Names.Fresh "args"
 
-            perNode (fun history _ ->
+            Image(Tuple [ String x.Name; Tuple []; Name a ], [ bound a (arguments x) ])
+            :: perNode (fun history _ ->
                 Image(
                     Tuple [ String x.Name; before history (Name k); Name a ],
                     [
@@ -275,10 +282,23 @@ let opaqueDefinition (e: Emission) (opaque: string) (name: string) : Definition 
         else
             If(equal (Name(stateName e "externs")) (String "free"), free, Set(twoValues e opaque))
 
-    define
-        name
-        []
-        (if readTerms.IsEmpty then
-             first
-         else
-             union first (unions readTerms))
+    if readTerms.IsEmpty then
+        first
+    else
+        union first (unions readTerms)
+
+/// The values of an opaque type that a liar can name in a state.
+let opaqueDefinition (e: Emission) (opaque: string) (name: string) : Definition =
+    let listed =
+        if isBound e opaque then
+            ofType e Inputs [] (TOpaque opaque)
+        else
+            unboundLies e opaque
+
+    let recorded (role: string) : Expr =
+        let self = e.Names.Fresh "self"
+        let variable = Returned.variableFor opaque
+        let values = at (e.Names.Global(Key.variable role variable, variable)) (Name self)
+        Prefix("UNION", Image(values, [ bound self (honest e role) ]))
+
+    define name [] (List.fold union listed (List.map recorded (recorders e opaque)))

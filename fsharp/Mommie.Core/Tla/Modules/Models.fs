@@ -15,6 +15,9 @@ open Mommie.Core.Tla.Universes
 /// What TLC prints where BOUND leaves out a state of the machine of a temporal property.
 let boundCuts = "BOUND cuts"
 
+/// What TLC prints once for each choice of faults and EXTERNs under which a temporal property's machine completes its START.
+let startCompleted: string = Staging.completed
+
 /// The two files of a MODEL.
 type ModelFiles =
     {
@@ -92,6 +95,7 @@ let private configuration
     (assigned: string seq)
     (property: Definition option)
     (constraints: Definition list)
+    (announcement: Definition option)
     : string =
     let lines =
         [
@@ -110,6 +114,8 @@ let private configuration
             | None -> ()
             for d in constraints do
                 yield "CONSTRAINT " + d.Name
+            for d in Option.toList announcement do
+                yield "ACTION_CONSTRAINT " + d.Name
             yield "CHECK_DEADLOCK FALSE"
         ]
 
@@ -134,6 +140,20 @@ let build (base': Emission) (moduleName: string) (name: string) (plan: Plan.Plan
     let bound' = stateConstraint e plan
     let property = temporalProperty e plan
 
+    let announcement =
+        [
+            if e.Plan.Byzantine then
+                "byz"
+            if e.Plan.Externs then
+                "externs"
+            if e.Plan.Crashes then
+                "mayCrash"
+            for name in e.Plan.PureChoices do
+                "oracle " + name
+        ]
+        |> List.map (stateName e)
+        |> Staging.announcing e
+
     let constants =
         List.except (Staging.atoms e) atomNames
         @ ModelConstants.assignOwnOrders base' e plan values
@@ -150,6 +170,9 @@ let build (base': Emission) (moduleName: string) (name: string) (plan: Plan.Plan
             yield! values.Definitions |> Seq.map Unit.Define
             yield! bound' |> List.map (Modules.ofEachState e >> Unit.Define)
             yield! property |> Option.toList |> List.map Unit.Define
+            for assumption, definition in Option.toList announcement do
+                yield assumption
+                yield Unit.Define definition
         ]
 
     {
@@ -167,6 +190,6 @@ let build (base': Emission) (moduleName: string) (name: string) (plan: Plan.Plan
                 Extends = [ moduleName ]
                 Units = units
             }
-        Configuration = configuration e plan values.Assignments property bound'
+        Configuration = configuration e plan values.Assignments property bound' (Option.map snd announcement)
         Atoms = List.zip atomNames atoms |> Map.ofList
     }

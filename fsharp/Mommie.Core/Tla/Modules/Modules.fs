@@ -259,7 +259,7 @@ let build (e: Emission) (invariants: Property list) (name: string) : Module =
 
     let invariants =
         invariants
-        |> List.map (propertyDefinition e (fun p -> expr (outside e) p.Formula))
+        |> List.map (propertyDefinition e (fun p -> Staging.outsideScript e (expr (outside e) p.Formula)))
 
     let functions = e.Program.Functions |> List.map (functionDefinition e)
     let behaviour = specification e variables

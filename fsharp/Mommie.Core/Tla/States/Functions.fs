@@ -101,7 +101,9 @@ let externDefinition (e: Emission) (x: Extern) : Definition option =
             let listed = At(oracle (), argumentsKey args)
 
             match e.Plan.Answers[x.Name], x.Result with
-            | Plan.Answer.Interpreted, Some(TOpaque o) when e.Plan.Externs && Bounding.hasOpenArguments e.Plan x ->
+            | Plan.Answer.Interpreted, Some(TOpaque o) when
+                e.Plan.Externs && Returned.hasOpenArguments e.Program e.Plan.Model x
+                ->
                 If(isIn (argumentsKey args) (Prefix("DOMAIN", oracle ())), listed, List.head (twoValues e o))
             | _ -> listed
 

@@ -120,6 +120,49 @@ let staged (e: Emission) (deed: Deed) (all: string list) (action: string list ->
     else
         action all
 
+/// An invariant. The negation of a REACHABLE is not asked within the script, where the run may be a dead end.
+let outsideScript (e: Emission) (invariant: Expr) : Expr =
+    if isStaged e && e.Plan.Goal.IsSome then
+        Infix("=>", isAt e 0, invariant)
+    else
+        invariant
+
+/// What TLC prints, with the choices of the initial state, when a run from it first completes the script.
+let completed: string = "START completed "
+
+/// For a temporal property: an ASSUME and an action constraint that print `completed`. Without such a run, every property holds.
+let announcing (e: Emission) (choices: string list) : (Unit * Definition) option =
+    if isStaged e && e.Plan.Live.IsSome then
+        let chosen = Tuple(List.map Name choices)
+        let announced = Apply("TLCGet", [ Int 1L ])
+
+        let announce =
+            conj
+                [
+                    Apply("TLCSet", [ Int 1L; Infix("\\cup", announced, Set [ chosen ]) ])
+                    Apply("PrintT", [ Infix("\\o", String completed, Apply("ToString", [ chosen ])) ])
+                ]
+
+        let isFirst =
+            conj
+                [
+                    negate (isAt e 0)
+                    equal (Prime(stage e)) (Int 0L)
+                    negate (isIn chosen announced)
+                ]
+
+        let definition =
+            { define (e.Names.Fresh "Announce") [] (If(isFirst, announce, Bool true)) with
+                Comments =
+                    [
+                        "If TLC never prints this, no run completes START, and finding no error means nothing."
+                    ]
+            }
+
+        Some(Assume(None, Apply("TLCSet", [ Int 1L; Set [] ])), definition)
+    else
+        None
+
 /// That no fair run stops within the scenario.
 let fairness (e: Emission) : Expr list =
     [

@@ -47,6 +47,11 @@ let private bool (span: Span) (op: S.BinaryOp) (a: M.Expr) (b: M.Expr) : M.Expr 
         Span = span
     }
 
+/// Renames the binders of a closed expression that would hide a name of the trigger. Later stages rely on no name hiding another.
+let private avoiding (trigger: M.Binder list) (e: M.Expr) : M.Expr =
+    let clashing = set [ for b in trigger -> b.Name ]
+    Rename.expr (fun name -> if clashing.Contains name then name + "'argument" else name) e
+
 /// Types the steps of scenarios for one MODEL, whose own names are `atoms`.
 [<Sealed>]
 type private Typer(ctx: Context, program: M.Program, model: M.Model, atoms: Map<string, Atom * Span>) =
@@ -83,6 +88,8 @@ type private Typer(ctx: Context, program: M.Program, model: M.Model, atoms: Map<
         : M.Expr option =
         let parameters = t.On |> Option.fold (fun _ -> snd) []
 
+        let names = M.instanceBinders t @ List.collect M.patternBinders t.When
+
         let equal (b: M.Binder) (e: S.Expr) : M.Expr =
             bool
                 e.Span
@@ -92,9 +99,7 @@ type private Typer(ctx: Context, program: M.Program, model: M.Model, atoms: Map<
                     Type = b.Type
                     Span = e.Span
                 }
-                (expect [] b.Type $" for {b.Name}" e)
-
-        let names = M.instanceBinders t @ List.collect M.patternBinders t.When
+                (expect [] b.Type $" for {b.Name}" e |> avoiding names)
 
         [
             match arguments with

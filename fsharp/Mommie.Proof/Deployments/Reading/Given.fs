@@ -105,7 +105,8 @@ let private model (given: Given) : Model =
 /// The program with what is given, or why a constant has no value.
 let start (program: Program) (given: Given) : Result<Start.Started, Diagnostic list> =
     try
-        Plan.make Set.empty (declarations program) (model given) |> Start.start
+        ResolvedModel.planOf ResolvedModel.Check.Runs Set.empty (declarations program) (model given)
+        |> Start.start
     with World.TooLarge message ->
         Error [ Diagnostic.error "MOM4003" Span.none message ]
 

@@ -211,7 +211,11 @@ let tests =
 
                     for property in program.Properties |> List.filter (fun p -> not p.IsInvariant) do
                         match
-                            Mommie.Checking.Liveness.Temporal.PropertyWalks.Of(defaults, program, model, property)
+                            Mommie.Checking.Liveness.Temporal.PropertyWalks.Of(
+                                defaults,
+                                ResolvedModel.ResolvedModel(program, model),
+                                property
+                            )
                         with
                         | None -> ()
                         | Some walks ->

@@ -174,9 +174,13 @@ type Compiler(world: World) =
         else
             this.Match scope Source.Held p
 
+    /// The matches of a KNOWN or UNLESS, for a caller that stops at the first.
+    member this.FirstKnown (scope: Scope) (p: Pattern) : Matcher =
+        Witnesses.ofPattern world.Plan p (this.Known scope p)
+
     /// KNOWN as a condition. What is available depends on the state and the names in the pattern alone: the view may remember it.
     member this.Knows (scope: Scope) (p: Pattern) : Code =
-        let run = this.Known scope p
+        let run = this.FirstKnown scope p
         let own = patternBinders p |> List.map _.Name
 
         let binds (e: Expr) =
@@ -531,7 +535,13 @@ type Compiler(world: World) =
                     ofInt -v
         | Binary(op, a, b) -> Operators.binary span op (compile a) (compile b)
         | Quantified(q, generators, body) ->
-            let run = this.Qualifiers scope (generators |> List.map Generate)
+            let run =
+                this.Qualifiers scope (generators |> List.map Generate)
+                |> Witnesses.over
+                    world.Plan
+                    (generators |> List.map _.Binder.Type)
+                    (body :: List.map _.Source generators.Tail)
+
             let body = compile body
 
             match q with
@@ -665,5 +675,5 @@ type Compiler(world: World) =
                 Operators.makeMap (span, found)
         | Known p -> this.Knows scope p
         | Published p ->
-            let run = this.Match scope Source.Published p
+            let run = Witnesses.ofPattern world.Plan p (this.Match scope Source.Published p)
             fun ctx -> ofBool (run ctx (fun () -> true))

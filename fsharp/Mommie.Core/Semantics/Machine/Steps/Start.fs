@@ -1,4 +1,4 @@
-/// How a MODEL starts: constants, assumptions, lies, and the initial states.
+/// How a machine starts: assumptions, lies, and the initial states.
 module Mommie.Core.Semantics.Start
 
 open System.Collections.Generic
@@ -72,33 +72,12 @@ let private blank (world: World) : State =
 
     s
 
+/// The value of an expression that reads no state. Raises `NoValue`.
+let internal valueOf (started: Started) (e: Expr) : Value =
+    closed started.Compiler started.Liar (blank started.World) e
+
 /// The value of an AT MOST. Raises `NoValue`.
-let atMost (started: Started) (e: Expr) : int64 =
-    (closed started.Compiler started.Liar (blank started.World) e).Number
-
-/// Constants of the MODEL, in an order in which each finds those it needs.
-let private evaluateConstants (world: World) compiler liar =
-    let rec go (waiting: (string * Expr) list) =
-        let failed =
-            waiting
-            |> List.choose (fun (name, e) ->
-                try
-                    world.Constants[name] <- closed compiler liar (blank world) e
-                    None
-                with NoValue(span, message, _) ->
-                    Some((name, e), (span, message)))
-
-        if failed.Length < waiting.Length && not failed.IsEmpty then
-            go (List.map fst failed)
-        else
-            failed
-            |> List.map (fun ((name, _), (span, message)) ->
-                Diagnostic.error "MOM4003" span (sprintf "the constant %s is undefined: %s" name message))
-
-    if world.Model.Constants.IsEmpty then
-        []
-    else
-        go world.Model.Constants
+let atMost (started: Started) (e: Expr) : int64 = (valueOf started e).Number
 
 /// What LIES says, made usable while listing: equalities that fix a field, and bounds on the size of a set field.
 let private restriction (started: Started) (l: LieRestriction) : Universe.Restriction =
@@ -181,145 +160,43 @@ let private restriction (started: Started) (l: LieRestriction) : Universe.Restri
             |> Map.ofList
     }
 
-/// The sets of principals that the clauses of one kind allow, smallest first; `among` is what may be chosen from.
-let private allowed (started: Started) (kind: FaultKind) (among: Value -> bool) : Value[] =
-    let world = started.World
+/// Who is Byzantine and who may crash: every placement that FAULTS allows, or the MODEL's FAULTY. Raises `TooLarge` and `NoValue`.
+let placements (started: Started) : Settings.Placements =
+    let plan = started.World.Plan
+    let settings = Result.defaultValue Settings.blank plan.Settings
 
-    let clauses =
-        world.Program.Faults
-        |> List.filter (fun (f: Fault) -> f.Kind = kind)
-        |> List.map (fun f ->
-            let most =
-                f.AtMost
-                |> Option.map (fun e -> (closed started.Compiler started.Liar (blank world) e).Number)
+    if plan.Crashes then
+        settings.CrashPlacements.Value
+    else
+        settings.Placements.Value
 
-            Map.tryFind f.Role world.Roles |> Option.defaultValue emptySet, most)
-
-    let covered =
-        world.Principals
-        |> Array.filter (fun p -> among p && clauses |> List.exists (fun (s, _) -> contains s p))
-
-    Universe.subsets "the placements of faults" covered covered.Length
-    |> Array.filter (fun chosen ->
-        clauses
-        |> List.forall (fun (s, most) ->
-            match most with
-            | Some m -> int64 (intersect chosen s).Items.Length <= m
-            | None -> true))
-
-/// Who is Byzantine and who may crash: every placement that FAULTS allows, or the MODEL's FAULTY.
-let placements (started: Started) : Result<(Value * Value) list, Diagnostic> =
-    let world = started.World
-    let crashes = world.Plan.Crashes
-    let byzantine = allowed started FaultKind.Byzantine (fun _ -> true)
-
-    let mayCrash byz =
-        if crashes then
-            allowed started FaultKind.Crash (fun p -> not (contains byz p))
-        else
-            [| emptySet |]
-
-    match world.Model.Faulty with
-    | None ->
-        Ok
-            [
-                for b in byzantine do
-                    for c in mayCrash b -> b, c
-            ]
-    | Some e ->
-        let faulty = closed started.Compiler started.Liar (blank world) e
-
-        let covered kind =
-            world.Program.Faults
-            |> List.filter (fun (f: Fault) -> f.Kind = kind)
-            |> List.map (fun f -> Map.tryFind f.Role world.Roles |> Option.defaultValue emptySet)
-            |> List.fold union emptySet
-
-        let byz = intersect faulty (covered FaultKind.Byzantine)
-        let rest = minus faulty byz
-
-        let crashing = allowed started FaultKind.Crash (fun p -> not (contains byz p))
-
-        if not (Array.contains byz byzantine) || not (Array.contains rest crashing) then
-            Error(
-                Diagnostic.error
-                    "MOM4004"
-                    e.Span
-                    (sprintf "FAULTY = %s is not a placement that FAULTS allows" (Show.value world.Program faulty))
-                |> Diagnostic.withMend "Take out principals, or allow more faults in FAULTS."
-            )
-        else
-            Ok [ byz, (if crashes then rest else emptySet) ]
-
-/// An error for each negative AT MOST of FAULTS or INPUT: it would rule out every run, or every call, without a word.
-let private negativeBounds (started: Started) : Diagnostic list =
-    let world = started.World
-
-    (world.Program.Faults @ world.Program.Restarts |> List.choose _.AtMost)
-    @ List.choose id [ world.Model.MostRestarts; world.Model.MostDuplicates ]
-    @ (world.Model.Inputs |> List.map (fun (_, _, most) -> most))
-    @ (world.Model.InputsOf |> List.map (fun (_, _, most) -> most))
-    |> List.distinctBy (fun e -> e.Span.StartLine, e.Span.StartColumn)
-    |> List.choose (fun e ->
-        try
-            match (closed started.Compiler started.Liar (blank world) e).Number with
-            | n when n < 0L ->
-                Diagnostic.error "MOM4003" e.Span $"AT MOST is {n} in MODEL {world.Model.Name}: expected 0 or more"
-                |> Diagnostic.withMend "Change the bound or its constants so that it is 0 or more."
-                |> Some
-            | _ -> None
-        with NoValue _ ->
-            // Reported where the bound is used.
-            None)
-
-/// As `start`, with a `Compiler.Observe` that also sees the MODEL's own expressions.
-let startObserved (observe: Expr -> (Value -> unit) option) (plan: Plan) : Result<Started, Diagnostic list> =
+/// The machine of a plan, whether or not its settings could be evaluated.
+let internal assemble (observe: Expr -> (Value -> unit) option) (plan: Plan) : Started =
     let world = World.make plan
     let compiler = Compiler(world, Observe = observe)
     Matching.install compiler
-    let liar = Universe.Liar world
 
     let started =
         {
             World = world
             Compiler = compiler
-            Liar = liar
+            Liar = Universe.Liar world
         }
 
-    let problems = evaluateConstants world compiler liar
+    for l in plan.Model.Lies do
+        started.Liar.Restrict(l.Record, restriction started l)
 
-    if not problems.IsEmpty then
-        Error problems
-    else
-        try
-            world.Ints <- (closed compiler liar (blank world) plan.Model.Ints).Items
+    started
 
-            let bound what (e: Expr option) =
-                e
-                |> Option.map (fun e ->
-                    let n = (closed compiler liar (blank world) e).Number
+/// As `start`, with a `Compiler.Observe` that also sees the MODEL's own expressions.
+let startObserved (observe: Expr -> (Value -> unit) option) (plan: Plan) : Result<Started, Diagnostic list> =
+    plan.Settings |> Result.map (fun _ -> assemble observe plan)
 
-                    if n < 0L || n > 1000L then
-                        noValue ErrorKind.InvalidModel e.Span $"{what} is {n}: it is a number from 0 to 1000"
-
-                    int n)
-
-            Bounding.decide world (bound "DEPTH" plan.Model.Deepest) (bound "SEQ AT MOST" plan.Model.Longest)
-
-            world.MostRestarts <- plan.Model.MostRestarts |> Option.fold (fun _ -> atMost started) 1L
-            world.MostDuplicates <- plan.Model.MostDuplicates |> Option.fold (fun _ -> atMost started) 0L
-
-            for l in plan.Model.Lies do
-                liar.Restrict(l.Record, restriction started l)
-
-            match negativeBounds started with
-            | [] -> Ok started
-            | errors -> Error errors
-        with NoValue(span, message, _) ->
-            Error [ Diagnostic.error "MOM4003" span message ]
-
-/// Makes the world of a plan: constants, integers, LIES. Errors say what has no value.
+/// Makes the machine of a plan. The errors are those of its MODEL's items.
 let start (plan: Plan) : Result<Started, Diagnostic list> = startObserved (fun _ -> None) plan
+
+/// Another machine of a plan that has started: for another thread, or with another `Permuted`.
+let again (plan: Plan) : Started = assemble (fun _ -> None) plan
 
 /// The assumptions that are false in this MODEL, or have no value.
 let assumptions (started: Started) : Diagnostic list =

@@ -269,7 +269,7 @@ let compile (compiler: Compiler) (reading: Reading) (node: NodePlan) index (t: T
             | needed ->
                 let codes = needed |> List.map (compiler.Expr scope) |> Array.ofList
                 Some(fun ctx -> ofBool (codes |> Array.forall (fun c -> isTrue (c ctx))))
-        Unless = transition.Unless |> Option.map (compiler.Known scope)
+        Unless = transition.Unless |> Option.map (compiler.FirstKnown scope)
         Match = matcher
         Instance = slots (instanceBinders transition)
         Arguments = argumentSlots

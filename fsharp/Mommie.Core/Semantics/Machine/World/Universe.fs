@@ -11,7 +11,7 @@ open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.View
 
 /// More values than this are not listed.
-let private limit = 4_000_000.0
+let limit = 4_000_000.0
 
 /// Raises `TooLarge` where `what` has too many values to go through them.
 let check what size =
@@ -72,10 +72,7 @@ let rec private list
     | TPrincipal -> world.Principals
     | TRole r -> world.Roles[r].Items
     | TEnum e -> world.Enums[e]
-    | TOpaque o ->
-        match Map.tryFind o world.Carriers with
-        | Some values -> values
-        | None -> opaque o
+    | TOpaque o -> opaque o
     | TRecord r
     | TPart(r, _) -> records path r
     | TSet t ->
@@ -112,17 +109,20 @@ let inputs (world: World) (t: Type) : Value[] =
     match cache.TryGetValue t with
     | true, values -> values
     | _ ->
+        let opaque (o: string) : Value[] =
+            world.Carriers.TryFind o |> Option.defaultValue [||]
+
         let rec records path name =
             if tooDeep world path name then
                 [||]
             else
                 fieldsOf world name
-                |> List.map (fun f -> list world (fun _ -> [||]) records (name :: path) f.Type)
+                |> List.map (fun f -> list world opaque records (name :: path) f.Type)
                 |> Array.ofList
                 |> products ("the universe of " + name)
                 |> Array.map (record name)
 
-        let values = list world (fun _ -> [||]) records [] t
+        let values = list world opaque records [] t
         cache[t] <- values
         values
 
@@ -144,7 +144,7 @@ let junk (t: string) = atom -1L ("junk" + t)
 /// the type: its two values; otherwise junk, and what EXTERN calls of honest nodes have returned (the last call of each prefix of a
 /// history, and what `answered` keeps). In both: what READS returns after any prefix of a history and after each call that is kept, and
 /// (free) what PURE ones return for the input universe.
-let opaqueLies (world: World) (s: View) (t: string) : Value[] =
+let private unboundLies (world: World) (s: View) (t: string) : HashSet<Value> =
     let plan = world.Plan
     let adversarial = isTrue s[Place.adversarial]
 
@@ -179,6 +179,9 @@ let opaqueLies (world: World) (s: View) (t: string) : Value[] =
             for args in arguments e do
                 result.Add(term e.Name (Some history) args) |> ignore
 
+    // A node that makes no stateful call has no `history`, and reads at the empty one.
+    readAfter emptySeq
+
     for i in world.Instances do
         if i.History >= 0 && not (isAbsent s[i.History]) then
             let calls = s[i.History].Items
@@ -201,17 +204,40 @@ let opaqueLies (world: World) (s: View) (t: string) : Value[] =
 
                     readAfter (ofSeq (Array.append answer.Items[0].Items [| call |]))
 
+    result
+
+/// The places of what nodes have recorded of an opaque type.
+let private returnedAt (world: World) (t: string) : int list =
+    world.ReturnedAt.TryFind t |> Option.defaultValue []
+
+/// The values of an opaque type that a liar can name in a state: those above or the MODEL's, and what honest nodes have recorded.
+let opaqueLies (world: World) (s: View) (t: string) : Value[] =
+    let result =
+        match world.Carriers.TryFind t with
+        | Some values -> HashSet values
+        | None -> unboundLies world s t
+
+    for place in returnedAt world t do
+        if not (isAbsent s[place]) then
+            result.UnionWith s[place].Items
+
     result |> Seq.sort |> Array.ofSeq
+
+/// The values of an opaque type, if liars name the same ones in every state.
+let fixedValues (world: World) (t: string) : Value[] option =
+    if world.ReturnedAt.ContainsKey t then
+        None
+    else
+        world.Carriers.TryFind t
 
 /// Whether an opaque value is what a READS without arguments returns before any call. That is among `opaqueLies` whatever the histories are, so a step
 /// that asks only this does not depend on them.
-let private isInitialRead (world: World) (s: View) (v: Value) : bool =
+let private isInitialRead (world: World) (t: string) (v: Value) : bool =
     v.Kind = Kind.Term
+    && not (world.Carriers.ContainsKey t)
     && v.Items.Length = 1
     && world.Plan.Answers[v.Text].IsReads
     && Value.Same(v.Items[0], emptySeq)
-    && world.Instances
-       |> Array.exists (fun i -> i.History >= 0 && s.IsPresent i.History)
 
 /// What LIES says about a record type: a filter, and by field what of it can be used while listing.
 type Restriction =
@@ -233,7 +259,7 @@ type Liar(world: World) =
     let cache = Dictionary<struct (string * uint64), Value[]>()
     let needs = Dictionary<Type, string list * string list>()
 
-    // The record types inside a type (itself included) and the unbound opaque types.
+    // The record types inside a type (itself included) and the opaque types whose lies grow.
     let dependencies t =
         match needs.TryGetValue t with
         | true, found -> found
@@ -244,7 +270,7 @@ type Liar(world: World) =
                 | TPart(r, _) when not (records.Contains r) ->
                     fieldsOf world r
                     |> List.fold (fun acc f -> go acc f.Type) (records.Add r, opaque)
-                | TOpaque o when not (world.Carriers.ContainsKey o) -> records, opaque.Add o
+                | TOpaque o when (fixedValues world o).IsNone -> records, opaque.Add o
                 | TSet t
                 | TSeq t
                 | TOption t -> go (records, opaque) t
@@ -274,7 +300,9 @@ type Liar(world: World) =
             match opaque.TryGetValue t with
             | true, values -> values
             | _ ->
-                let values = opaqueLies world s t
+                let values =
+                    fixedValues world t |> Option.defaultWith (fun () -> opaqueLies world s t)
+
                 opaque[t] <- values
                 values
 
@@ -297,6 +325,9 @@ type Liar(world: World) =
 
                         if i.Answered >= 0 then
                             s[i.Answered]
+
+                    for place in List.collect (returnedAt world) opaque do
+                        s[place]
             |]
 
         let key = struct (what, fingerprint parts)
@@ -321,10 +352,10 @@ type Liar(world: World) =
         | TString -> Array.exists (fun i -> Value.Same(i, v)) world.Strings
         | TRole r -> contains world.Roles[r] v
         | TOpaque o ->
-            match Map.tryFind o world.Carriers with
+            match fixedValues world o with
             | Some values -> Array.exists (fun i -> Value.Same(i, v)) values
             | None ->
-                isInitialRead world s v
+                isInitialRead world o v
                 || remember s ("any " + o) t (fun () -> opaqueLies world s o)
                    |> Array.exists (fun i -> Value.Same(i, v))
         | TRecord r

@@ -19,6 +19,9 @@ exception TooLarge of message: string
 /// What is listed is not wanted any more: somebody interrupted it. What was evaluated on the way is in no state to be gone on with.
 exception Interrupted
 
+/// An evaluation stopped at a witness, and would have failed had `Plan.Permuted` values been in another order.
+exception OrderMatters
+
 /// Ends the evaluation of an expression that has no value.
 let noValue (kind: ErrorKind) (span: Span) (message: string) : 'a = raise (NoValue(span, message, kind))
 
@@ -126,20 +129,18 @@ type World =
         /// by enum
         Enums: Map<string, Value[]>
         Records: Dictionary<string, Record>
-        /// by name; filled while the world is made (constants may use others)
+        /// by name; filled while the MODEL is resolved, since constants may use others
         Constants: Dictionary<string, Value>
         /// the integers of liars and inputs
-        mutable Ints: Value[]
+        Ints: Value[]
         /// the strings of the program
         Strings: Value[]
         /// how many members sequences have at most, in what liars, inputs and EXTERNs say
-        mutable Longest: int
+        Longest: int
         /// how many records of one type stand inside another of that type at most, in what they say
-        mutable Deepest: int
-        mutable MostRestarts: int64
-        mutable MostDuplicates: int64
-        /// the bounds on sequences and on records inside themselves that are in force
-        mutable Limits: Restrictions.Limit list
+        Deepest: int
+        MostRestarts: int64
+        MostDuplicates: int64
         /// ends what is being listed, by `Interrupted`
         mutable Interrupt: System.Threading.CancellationToken
         /// how many more lies and matches may be tried before the same happens
@@ -162,6 +163,8 @@ type World =
         Counters: CounterPlaces
         /// the place of the position in the scripts of a resolved START (see `Openings`), or -1
         StageAt: int
+        /// by opaque type: the places of the variables that record what EXTERNs have returned (see `Returned`)
+        ReturnedAt: Map<string, int list>
         /// the places of a proof's shared ghosts
         SharedAt: Map<string, int>
         /// the number of components of a state that count; behind them stand the statements retired, where the program has RETIRE
@@ -209,8 +212,21 @@ let private placeCounters (take: unit -> int) (plan: Plan) : CounterPlaces =
         Duplicates = placeIf (Restarts.allowsDuplicates plan.Model)
     }
 
-/// The world of a plan, constants not yet evaluated (see `Start.world`).
+let private returnedPlaces (program: Program) (instances: Instance seq) : Map<string, int list> =
+    [
+        for opaque in program.OpaqueTypes do
+            for node in instances do
+                for k, variable in List.indexed node.Plan.Node.Variables do
+                    if variable.Name = Returned.variableFor opaque then
+                        opaque, node.Base + k
+    ]
+    |> List.groupBy fst
+    |> List.map (fun (opaque, places) -> opaque, List.map snd places)
+    |> Map.ofList
+
+/// The world of a plan.
 let make (plan: Plan) : World =
+    let settings = Result.defaultValue Settings.blank plan.Settings
     let program = plan.Program
     let model = plan.Model
     let byName = Dictionary<string, Value>()
@@ -350,14 +366,13 @@ let make (plan: Plan) : World =
                 e.Name, e.Members |> List.mapi (fun i m -> ofEnum (int64 i) m) |> Array.ofList)
             |> Map.ofList
         Records = records
-        Constants = Dictionary()
-        Ints = [||]
+        Constants = Dictionary settings.Constants
+        Ints = settings.Ints
         Strings = plan.Strings |> List.map ofString |> Array.ofList
-        Longest = 1
-        Deepest = 1
-        MostRestarts = 1L
-        MostDuplicates = 0L
-        Limits = []
+        Longest = plan.Sizes.Longest.Most
+        Deepest = plan.Sizes.Deepest.Most
+        MostRestarts = settings.MostRestarts
+        MostDuplicates = settings.MostDuplicates
         Interrupt = System.Threading.CancellationToken.None
         Left = System.Int64.MaxValue
         Reordered = 0L
@@ -370,6 +385,7 @@ let make (plan: Plan) : World =
         EarlyAt = earlyAt
         Counters = counters
         StageAt = stageAt
+        ReturnedAt = returnedPlaces program instances
         SharedAt = sharedAt
         Counted = counted
         Size = next

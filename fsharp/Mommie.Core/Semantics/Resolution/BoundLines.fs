@@ -1,0 +1,100 @@
+/// The `bound` lines of a report: everything that restricts some check of a MODEL, whichever checker made it.
+module Mommie.Core.Semantics.BoundLines
+
+open Mommie.Core.Model.Types
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics.Restrictions
+open Mommie.Core.Semantics.Plan
+open Mommie.Core.Semantics.ResolvedModel
+
+/// The restrictions of a MODEL.
+type Lines =
+    {
+        /// those that an item of the MODEL widens
+        Limits: Limit list
+        /// all of them, as sentences
+        All: string list
+    }
+
+/// What the checker leaves out about EXTERNs with opaque results, for arguments that it cannot enumerate.
+let private ofExterns (plan: Plan) : Limit list =
+    let isOpen: Extern -> bool = Returned.hasOpenArguments plan.Program plan.Model
+
+    [
+        for e in plan.Program.Externs do
+            match e.Result with
+            | Some(TOpaque result) when
+                List.contains e.Name plan.PureChoices
+                && plan.Answers[e.Name].IsInterpreted
+                && isOpen e
+                ->
+                {
+                    Text =
+                        $"for arguments outside the universe of inputs, the results of {e.Name} are all distinct or all equal"
+                    Widen = result + " = {x, y}; INT a .. b;"
+                }
+            | _ -> ()
+    ]
+
+let private ofKnowledge (plan: Plan) : string list =
+    [
+        for e, opaque in Returned.inLies plan.Program plan.Model do
+            if not (List.contains opaque plan.Junk) && e.Kind.IsReads then
+                $"Byzantine nodes use only those results of {e.Name} that honest nodes have computed"
+            elif Returned.hasOpenArguments plan.Program plan.Model e then
+                $"for arguments outside the universe of inputs, Byzantine nodes use only those results of {e.Name} that honest nodes have computed"
+    ]
+
+let private ofSinks (isAlone: bool) (pruned: Sinks.LeftOut) : string list =
+    let names =
+        [
+            for _, name in pruned.Transitions -> "transition " + name
+            for _, name in pruned.Variables -> "variable " + name
+            for name in pruned.Records -> "published " + name
+        ]
+
+    match String.concat ", " names with
+    | "" -> []
+    | listed when isAlone -> [ $"nothing checked depends on {listed}: left out" ]
+    | listed -> [ $"no invariant depends on {listed}: left out of their search" ]
+
+let private title (check: Check) : string =
+    match check with
+    | Check.Property property -> $"PROPERTY {property.Name}"
+    | Check.Reachable goal -> $"REACHABLE {goal.Name}"
+    | Check.Scenario scenario -> $"SCENARIO {scenario.Title}"
+    | Check.Invariants
+    | Check.Runs -> ""
+
+/// The lines for the machine `first` and the `others` of its MODEL. A check with other limits on sizes than `first` gets lines of its own.
+let describe (resolved: ResolvedModel) (first: Plan) (others: Check list) : Lines =
+    let rest = [ for check in others -> check, resolved.Plan(check, allReductions) ]
+    let plans = first :: List.map snd rest
+    let sizes = Bounding.describe first
+
+    let differing =
+        [
+            for check, plan in rest do
+                for limit in Bounding.describe plan |> List.except sizes do
+                    { limit with
+                        Text = $"{title check}: {limit.Text}"
+                    }
+        ]
+
+    let limits =
+        List.collect (fun (plan: Plan) -> plan.Limits) plans
+        @ sizes
+        @ differing
+        @ List.collect ofExterns plans
+        |> List.distinct
+
+    let bounds =
+        List.collect (fun plan -> plan.Bounds @ ofKnowledge plan) plans
+        @ Mommie.Core.Model.Openings.describe resolved.Model
+        @ SkippedChecks.describe resolved.Program resolved.Model
+        @ ofSinks others.IsEmpty first.LeftOut
+
+    {
+        Limits = limits
+        All = List.map _.Text limits @ bounds |> List.distinct
+    }

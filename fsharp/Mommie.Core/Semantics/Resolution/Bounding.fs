@@ -1,0 +1,187 @@
+/// The default limits on sequences and recursive records in what Byzantine nodes, inputs and EXTERNs supply.
+///
+/// Each is 2 if everything that a check enumerates stays small with that, and otherwise 1. Values are counted, never listed.
+module internal Mommie.Core.Semantics.Bounding
+
+open Mommie.Core.Model.Types
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics.Restrictions
+open Mommie.Core.Semantics.Settings
+open Mommie.Core.Semantics.Plan
+
+/// More values of a type than these are not worth the wider limit.
+let private most: float = 10_000.0
+
+/// The wider default.
+let wide: int = 2
+
+/// Beyond this, counts are not told apart. A product with 0 is still 0.
+let private cap (count: float) : float = min count 1e100
+
+/// How many values a type has; at least so many, if those of an opaque type grow along a run.
+let private count (plan: Plan) (longest: int, deepest: int) (t: Type) : float =
+    let members (name: string) (sets: (string * string list) list) : float option =
+        sets
+        |> List.tryFind (fst >> (=) name)
+        |> Option.map (snd >> List.length >> float)
+
+    let product: float list -> float = List.fold (fun n factor -> cap (n * factor)) 1.0
+
+    let rec go (path: string list) (t: Type) : float =
+        match t with
+        | TBool -> 2.0
+        | TInt -> float (Result.defaultValue blank plan.Settings).Ints.Length
+        | TString -> float plan.Strings.Length
+        | TPrincipal -> float (plan.Model.Principals |> List.collect snd |> List.distinct).Length
+        | TRole role -> defaultArg (members role plan.Model.Principals) 0.0
+        | TEnum name -> float (plan.Program.Enums |> List.find (fun e -> e.Name = name)).Members.Length
+        | TOpaque name -> defaultArg (members name plan.Model.Carriers) 2.0
+        | TRecord name
+        | TPart(name, _) when (List.filter ((=) name) path).Length > deepest -> 0.0
+        | TRecord name
+        | TPart(name, _) ->
+            (plan.Program.Records |> List.find (fun r -> r.Name = name)).Fields
+            |> List.map (_.Type >> go (name :: path))
+            |> product
+        | TSet item -> cap (2.0 ** go path item)
+        | TOption item -> cap (1.0 + go path item)
+        | TSeq item ->
+            let items = go path item
+            cap (List.sumBy (fun length -> cap (items ** float length)) [ 0..longest ])
+        | TTuple items -> product (List.map (go path) items)
+        | TMap(key, value) -> cap ((1.0 + go path value) ** go path key)
+        | TBottom -> 0.0
+
+    go [] t
+
+/// Something that a machine enumerates as a whole.
+type private Enumerated =
+    {
+        Name: string
+        Types: Type list
+        /// its number of values, given the longest sequence and the deepest record
+        Count: int * int -> float
+    }
+
+let private parameterTypes (e: Extern) : Type list = [ for p in e.Parameters -> p.Type ]
+
+let private enumerated (plan: Plan) : Enumerated list =
+    let values (name: string) (t: Type) : Enumerated =
+        {
+            Name = name
+            Types = [ t ]
+            Count = fun sizes -> count plan sizes t
+        }
+
+    let externs (names: string list) : Extern list =
+        plan.Program.Externs |> List.filter (fun e -> List.contains e.Name names)
+
+    // The results of a PURE EXTERN for all arguments are chosen together.
+    let table (e: Extern) : Enumerated =
+        {
+            Name = e.Name
+            Types = Option.toList e.Result @ parameterTypes e
+            Count =
+                fun sizes ->
+                    max 2.0 (count plan sizes (TTuple(Option.toList e.Result)))
+                    ** count plan sizes (TTuple(parameterTypes e))
+        }
+
+    [
+        if plan.Byzantine then
+            for record in plan.Looked -> values record (TRecord record)
+        for node in plan.Nodes do
+            for input in node.Node.Inputs |> List.filter (fun i -> List.contains i.Name node.Inputs) do
+                for p in input.Parameters -> values $"{input.Name}.{p.Name}" p.Type
+        for e in externs plan.Chosen do
+            for t in Option.toList e.Result -> values e.Name t
+        yield! List.map table (externs plan.PureChoices)
+    ]
+
+let private hasSequences (program: Program) (types: Type list) : bool =
+    List.collect (typesIn program) types |> List.exists _.IsTSeq
+
+let private recursiveRecords (program: Program) (types: Type list) : string list =
+    [
+        for t in List.collect (typesIn program) types |> List.distinct do
+            match t with
+            | TRecord name when isRecursive program name -> name
+            | _ -> ()
+    ]
+
+/// Whether the limits can matter to any check of the program.
+let mayMatter (program: Program) : bool =
+    let types =
+        [
+            for r in program.Records -> TRecord r.Name
+            for input in program.Nodes |> List.collect _.Inputs do
+                for p in input.Parameters -> p.Type
+            for e in program.Externs do
+                yield! Option.toList e.Result @ parameterTypes e
+        ]
+
+    hasSequences program types || not (recursiveRecords program types).IsEmpty
+
+/// The limits that the MODEL states, and for the others the defaults that this machine can afford.
+let affordable (plan: Plan) : Sizes =
+    let settings = Result.defaultValue blank plan.Settings
+    let all = enumerated plan
+
+    let decide (stated: int option) (isConcerned: Type list -> bool) (tried: int * int) : Size =
+        match stated, List.filter (_.Types >> isConcerned) all with
+        | Some n, _ -> { Most = n; Crowded = None }
+        | None, [] -> { Most = 1; Crowded = None }
+        | None, concerned ->
+            match concerned |> List.tryFind (fun e -> e.Count tried > most) with
+            | Some crowded ->
+                {
+                    Most = 1
+                    Crowded = Some crowded.Name
+                }
+            | None -> { Most = wide; Crowded = None }
+
+    let deepest =
+        decide settings.StatedDeepest (recursiveRecords plan.Program >> List.isEmpty >> not) (1, wide)
+
+    {
+        Longest = decide settings.StatedLongest (hasSequences plan.Program) (wide, deepest.Most)
+        Deepest = deepest
+    }
+
+/// Whether the machine can list all that it enumerates under these limits, however slowly.
+let canList (plan: Plan) (sizes: Sizes) : bool =
+    enumerated plan
+    |> List.forall (fun e -> e.Count(sizes.Longest.Most, sizes.Deepest.Most) <= Universe.limit)
+
+/// The limits of the plan that restrict something in its machine, for a report.
+let describe (plan: Plan) : Limit list =
+    // Byzantine nodes apply these EXTERNs to the universe of inputs.
+    let applied =
+        Returned.inLies plan.Program plan.Model |> List.collect (fst >> parameterTypes)
+
+    let types = List.collect _.Types (enumerated plan) @ applied
+
+    let supplied (size: Size) : string =
+        "in what Byzantine nodes, inputs and EXTERNs supply"
+        + (size.Crowded
+           |> Option.fold (fun _ name -> $"; with {wide} there would be more than 10,000 values of {name}") "")
+
+    let longest, deepest = plan.Sizes.Longest, plan.Sizes.Deepest
+
+    [
+        match recursiveRecords plan.Program types with
+        | [] -> ()
+        | names ->
+            {
+                Text =
+                    $"""{String.concat ", " names}: at most {deepest.Most} inside one of the same type {supplied deepest}"""
+                Widen = "DEPTH n;"
+            }
+        if hasSequences plan.Program types then
+            let members = if longest.Most = 1 then "member" else "members"
+
+            {
+                Text = $"sequences have at most {longest.Most} {members} {supplied longest}"
+                Widen = "SEQ AT MOST n;"
+            }
+    ]
