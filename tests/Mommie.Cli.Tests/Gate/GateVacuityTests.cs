@@ -34,6 +34,31 @@ public sealed class GateVacuityTests : IDisposable
         Assert.Equal(ExitCode.Ok, Gate("--update").Code);
     }
 
+    [Fact]
+    public void A_scenario_without_a_match_fails_the_gate_although_its_MODEL_is_only_walked()
+    {
+        scratch.Write(
+            "specs/Lamp/Lamp.mommie",
+            """
+            PROGRAM Lamp
+            ROLE Bulb B;
+            NODE Bulb IN B { VAR Bool lit <- FALSE; TRANSITION Light @@{ lit <- TRUE; @@} }
+            INVARIANT Dark : FORALL b IN B : !b.lit
+            SCENARIO failing IN m { b1.Light; EXPECT !b1.lit; }
+            MODEL m { B = { b1 }; }
+            """
+        );
+        Gate("--update");
+        var manifest = JsonNode.Parse(File.ReadAllText(Manifest))!;
+        manifest["programs"]![0]!["models"] = JsonNode.Parse(
+            """[{ "name": "m", "verdict": "violated", "violated": "Dark", "walks": 10 }]"""
+        );
+        File.WriteAllText(Manifest, manifest.ToJsonString());
+        var outcome = Gate();
+        Assert.Equal(ExitCode.Refuted, outcome.Code);
+        Assert.Contains("error MOM4029", outcome.Output);
+    }
+
     [Theory]
     [InlineData(1, 2, "has become vacuous")]
     [InlineData(2, 1, "is no longer vacuous")]
