@@ -126,7 +126,7 @@ let private claim
                         Some $"{v.Property} is undefined in the last state"
         | _ -> None
 
-let private run (started: Started) placements (recording: Recording) : Outcome =
+let private run (isExhaustive: bool) (started: Started) placements (recording: Recording) : Outcome =
     let world = started.World
     let machine = Step.Machine started
     machine.Tracing <- true
@@ -156,43 +156,49 @@ let private run (started: Started) placements (recording: Recording) : Outcome =
             let mutable closest: (Trace.Step * string list) option = None
             let mutable failed: Firing.Failure option = None
 
-            for state in frontier do
-                for move in candidates do
-                    machine.Move(
-                        move,
-                        Plain state,
-                        Step.ViewVisit(fun id view failure ->
-                            let successor: State =
-                                match view with
-                                | :? Plain as p -> p.Values
-                                | _ -> [||]
+            try
+                for state in frontier do
+                    for move in candidates do
+                        machine.Move(
+                            move,
+                            Plain state,
+                            Step.ViewVisit(fun id view failure ->
+                                let successor: State =
+                                    match view with
+                                    | :? Plain as p -> p.Values
+                                    | _ -> [||]
 
-                            let told = TraceBuilder.step world (at + 1) id machine.Details state successor
+                                let told = TraceBuilder.step world (at + 1) id machine.Details state successor
 
-                            if
-                                id.Kind = s.Kind
-                                && told.Node = s.Node
-                                && (told.Transition = s.Transition)
-                                && bindings told = bindings s
-                            then
-                                match differences world state told s with
-                                | [] when failure.IsSome = s.Fails ->
-                                    if s.Fails then
-                                        failed <- failure
-                                    else
-                                        let copy = Array.copy successor
-                                        next[fingerprint copy] <- copy
-                                | found ->
-                                    let found =
-                                        match failure with
-                                        | Some f when not s.Fails -> [ $"the step fails: {f.Message}" ]
-                                        | None when s.Fails -> [ "the step does not fail" ]
-                                        | _ -> found
+                                if
+                                    id.Kind = s.Kind
+                                    && told.Node = s.Node
+                                    && (told.Transition = s.Transition)
+                                    && bindings told = bindings s
+                                then
+                                    match differences world state told s with
+                                    | [] when failure.IsSome = s.Fails ->
+                                        if s.Fails then
+                                            failed <- failure
+                                        else
+                                            let copy = Array.copy successor
+                                            next[fingerprint copy] <- copy
 
-                                    match closest with
-                                    | Some(_, others) when others.Length <= found.Length -> ()
-                                    | _ -> closest <- Some(told, found))
-                    )
+                                        if not isExhaustive then
+                                            raise Enough
+                                    | found ->
+                                        let found =
+                                            match failure with
+                                            | Some f when not s.Fails -> [ $"the step fails: {f.Message}" ]
+                                            | None when s.Fails -> [ "the step does not fail" ]
+                                            | _ -> found
+
+                                        match closest with
+                                        | Some(_, others) when others.Length <= found.Length -> ()
+                                        | _ -> closest <- Some(told, found))
+                        )
+            with Enough ->
+                ()
 
             match failed with
             | Some f ->
@@ -253,11 +259,7 @@ let private sources (resolved: ResolvedModel) (recording: Recording) : Check lis
         | _ -> [ Check.Invariants ]
 
 /// Replays a trace on the machine of one check. Raises `NoValue`, `TooLarge` and `Unsupported`.
-let private onMachine
-    (triesEveryLie: bool)
-    (plan: Plan.Plan)
-    (recording: Recording)
-    : Result<Outcome, Diagnostic list> =
+let private onMachine (isExhaustive: bool) (plan: Plan.Plan) (recording: Recording) : Result<Outcome, Diagnostic list> =
     // The machine of a REACHABLE has its negation as an invariant.
     let claimed (v: Violated) : Violated =
         if v.Kind = "witness" && plan.Goal.IsSome then
@@ -270,7 +272,7 @@ let private onMachine
      else
          Error plan.Problems)
     |> Result.bind (fun started ->
-        started.Compiler.OneLieForAll <- not triesEveryLie
+        started.Compiler.OneLieForAll <- not isExhaustive
 
         match placements started, recording.Trace.Cycle with
         | Error d, _ -> Error [ d ]
@@ -282,11 +284,11 @@ let private onMachine
             { recording with
                 Violated = Option.map claimed recording.Violated
             }
-            |> run started placements
+            |> run isExhaustive started placements
             |> Ok)
 
 let private replayWith
-    (triesEveryLie: bool)
+    (isExhaustive: bool)
     (progress: int -> unit)
     (program: Program)
     (recording: Recording)
@@ -373,7 +375,7 @@ let private replayWith
             |> Option.fold (fun _ p -> [ Check.Property p ]) (sources resolved recording)
             |> Seq.map (fun check ->
                 guarded model (fun () ->
-                    onMachine triesEveryLie (resolved.Plan(check, reductions)) recording
+                    onMachine isExhaustive (resolved.Plan(check, reductions)) recording
                     |> Result.map (fun outcome -> outcome, [])))
             |> Seq.cache
 
@@ -398,18 +400,19 @@ let internal objection (resolved: ResolvedModel) (recording: Recording) : string
             Opening = resolved.Model.Opening |> Option.map (fun o -> { o with Resolved = None })
         }
 
-    let attempt (triesEveryLie: bool) : string option =
+    let attempt (isExhaustive: bool) : string option =
         let program =
             { resolved.Program with
                 Models = [ asWritten ]
             }
 
-        match replayWith triesEveryLie ignore program recording with
+        match replayWith isExhaustive ignore program recording with
         | Ok(Outcome.Accepted, _) -> None
         | Ok(Outcome.Refused refusal, _) -> Some $"step {refusal.Step}: {refusal.Message}"
         | Error errors -> Some errors.Head.Message
 
-    // A machine that lets one lie stand for its like has fewer steps, and is much faster. What it accepts, the other does too.
+    // A state may have millions of successors. The first attempt follows only the first one that matches, and lets one lie stand for its
+    // like. It tries a subset of the runs of the second, so what it accepts, `replay` accepts too.
     attempt false |> Option.bind (fun _ -> attempt true)
 
 /// Holds a trace against its program, as `replayToEnd`.

@@ -508,15 +508,16 @@ let internal listen
 let check (options: TlcOptions) (tools: Tools) (emitted: Emit.ModelEmission) : ModelResult =
     listen ignore options tools emitted |> fst
 
+/// Only an exhaustive search in one process decides a temporal property. TLC's distributed mode ignores them.
+let internal decidesProperties (options: TlcOptions) : bool =
+    options.Distributed.IsNone
+    && options.Simulate.IsNone
+    && options.Checkpoint.IsNone
+    && not options.Recover
+
 /// Runs TLC on the emitted modules of one MODEL: for its invariants, then for each temporal property. A property that has no module leaves the MODEL undecided.
 let checkModel (options: TlcOptions) (tools: Tools) (emitted: Emit.ModelEmission list) : ModelResult =
-    // Only a whole search in one process says something of a temporal property: TLC's distributed mode does not look at it at all.
-    let whole =
-        options.Distributed.IsNone
-        && options.Simulate.IsNone
-        && options.Checkpoint.IsNone
-        && not options.Recover
-
+    let whole = decidesProperties options
     let resolved = emitted.Head.Resolved
     let temporal, safety = emitted |> List.partition _.Plan.Live.IsSome
     let first = check options tools safety.Head

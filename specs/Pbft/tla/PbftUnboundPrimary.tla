@@ -142,9 +142,10 @@ LiesCert == [v : Ints, n : Ints, m : UpToOne(LiesRequest)]  \* PbftUnboundPrimar
 \* The values of AppState that a Byzantine node can name.
 AppStateLies ==
   {junkAppState}
-  \cup (UNION {{<<"snapshot", SubSeq(history[self], 1, k2 - 1), args>>
-                  : k2 \in 1..Len(history[self]) + 1, args \in {<<>>}}
-                 : self \in R \ byz}
+  \cup ({<<"snapshot", <<>>, args>> : args \in {<<>>}}
+        \cup UNION {{<<"snapshot", SubSeq(history[self], 1, k2 - 1), args>>
+                       : k2 \in 1..Len(history[self]) + 1, args \in {<<>>}}
+                      : self \in R \ byz}
         \cup {<<"snapshot", Append(call[2], <<call[1], call[3]>>), args>>
                 : call \in UNION {answered[self] : self \in R \ byz}, args \in {<<>>}})
 

@@ -57,4 +57,13 @@ Bound ==
 
 MC_Calm == TRUE => Calm
 
+ASSUME TLCSet(1, {})
+
+\* If TLC never prints this, no run completes START, and finding no error means nothing.
+Announce ==
+  IF stage # 0 /\ stage' = 0 /\ <<byz, externs>> \notin TLCGet(1)
+  THEN /\ TLCSet(1, TLCGet(1) \cup {<<byz, externs>>})
+       /\ PrintT("START completed " \o ToString(<<byz, externs>>))
+  ELSE TRUE
+
 ==============================================================================

@@ -47,4 +47,13 @@ MC_Interpretations == {"free"}
 \* Answered. The other part is false; with it TLC searches whole runs, instead of stopping at a part of one.
 MC_Answered == Answered \/ <>(vars # vars)
 
+ASSUME TLCSet(1, {})
+
+\* If TLC never prints this, no run completes START, and finding no error means nothing.
+Announce ==
+  IF stage # 0 /\ stage' = 0 /\ <<externs, mayCrash>> \notin TLCGet(1)
+  THEN /\ TLCSet(1, TLCGet(1) \cup {<<externs, mayCrash>>})
+       /\ PrintT("START completed " \o ToString(<<externs, mayCrash>>))
+  ELSE TRUE
+
 ==============================================================================

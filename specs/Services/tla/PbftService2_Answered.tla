@@ -228,9 +228,10 @@ Principals == C \cup R
 \* The values of AppState that a Byzantine node can name.
 AppStateLies ==
   {junkAppState}
-  \cup (UNION {{<<"snapshot", SubSeq(history[self], 1, k2 - 1), args>>
-                  : k2 \in 1..Len(history[self]) + 1, args \in {<<>>}}
-                 : self \in R \ byz}
+  \cup ({<<"snapshot", <<>>, args>> : args \in {<<>>}}
+        \cup UNION {{<<"snapshot", SubSeq(history[self], 1, k2 - 1), args>>
+                       : k2 \in 1..Len(history[self]) + 1, args \in {<<>>}}
+                      : self \in R \ byz}
         \cup {<<"snapshot", Append(call[2], <<call[1], call[3]>>), args>>
                 : call \in UNION {answered_[self] : self \in R \ byz}, args \in {<<>>}})
 

@@ -209,7 +209,7 @@ let tests: Test =
                     Expect.isGreaterThan steps 100 "steps are compared"
                 }
 
-            test "the initial result of a READS is a lie only if some node is honest" {
+            test "the initial result of a READS is a lie even if no node is honest" {
                 let text =
                     program
                         "FAULTS { R BYZANTINE; }"
@@ -232,6 +232,6 @@ let tests: Test =
                     Expect.equal (started.Liar.IsField(view, "A", 0, initial)) isListed "as in the list"
                     answers.Add isListed)
 
-                Expect.equal (Set.ofSeq answers) (set [ false; true ]) "both occur"
+                Expect.equal (Set.ofSeq answers) (set [ true ]) "in every placement"
             }
         ]

@@ -205,7 +205,7 @@ let tests =
                 Expect.isFalse ((text "MCT_m_Done.cfg").Contains "INVARIANT") "and nothing else"
             }
 
-            test "a MODEL of temporal properties alone gives no module for invariants" {
+            test "a MODEL of temporal properties alone gives a module for its ASSERTs too" {
                 let text =
                     (counting "" "" "R = {a}; CHECK Done;")
                         .Replace("MODEL m", "PROPERTY Done : FORALL r IN R : EVENTUALLY r.n == 1\nMODEL m")
@@ -214,8 +214,15 @@ let tests =
 
                 Expect.equal
                     (e.Files |> List.map fst)
-                    [ "T_Done.tla"; "MCT_m_Done.tla"; "MCT_m_Done.cfg" ]
-                    "the property alone"
+                    [
+                        "T.tla"
+                        "MCT_m.tla"
+                        "MCT_m.cfg"
+                        "T_Done.tla"
+                        "MCT_m_Done.tla"
+                        "MCT_m_Done.cfg"
+                    ]
+                    "the safety machine, then the property"
             }
 
             test "a temporal formula over a set that depends on who is faulty is left out, and said to be" {
@@ -228,11 +235,12 @@ let tests =
                         )
 
                 let e = emitted "t.mommie" (Programs.typed (text "{ COUNT(HONEST(R)) }"))
-                Expect.equal (codes e.Remarks, e.Files) ([ "MOM5001" ], []) "nothing that would claim something"
+                Expect.equal (codes e.Remarks) [ "MOM5001" ] "the warning"
+                Expect.isEmpty (e.Models |> List.filter _.Plan.Live.IsSome) "no module claims the property"
                 let e = emitted "t.mommie" (Programs.typed (text "{ COUNT(R) }"))
 
                 Expect.stringContains
-                    (e.Files.Head |> snd)
+                    (Map.ofList e.Files |> Map.find "T_Done.tla")
                     "\\A k \\in {Cardinality(R)} : \\A r \\in R : r \\notin byz => (<>(r \\notin byz => n[r] = k))"
                     "HONEST is a condition on each principal"
             }

@@ -464,11 +464,7 @@ let tests =
                 let both = Programs.typed (text "I, P")
                 let alone = Programs.typed (text "P")
 
-                // No module is left, so that TLC is not called.
-                let undecided options =
-                    match Emit.emit alone [] "T.mommie" with
-                    | Error ds -> failtestf "%A" ds
-                    | Ok e -> Programs.word (Tlc.checkModel options jar e.Models)
+                Expect.isTrue (Tlc.decidesProperties quick) "an exhaustive search"
 
                 for what, options in
                     [
@@ -483,7 +479,7 @@ let tests =
                         "with checkpoints", { quick with Checkpoint = Some 1 }
                         "gone on with", { quick with Recover = true }
                     ] do
-                    Expect.equal (undecided options) "undecided: not checked in this mode: P" what
+                    Expect.isFalse (Tlc.decidesProperties options) what
 
                 let exported program =
                     Export.files Threading.CancellationToken.None program [] "T.mommie"
@@ -502,6 +498,21 @@ let tests =
                 match exported alone with
                 | Ok(files, _) -> failtestf "exported: %A" (List.map fst files)
                 | Error ds -> Expect.equal (ds |> List.map _.Code) [ "MOM5208" ] "there is nothing to compare"
+
+                match Emit.emit alone [] "T.mommie" with
+                | Error ds -> failtestf "%A" ds
+                | Ok e ->
+                    let tools = TlcAgreement.tools ()
+
+                    scratch (fun directory ->
+                        let kept =
+                            { quick with
+                                Checkpoint = Some 1
+                                Directory = Some directory
+                            }
+
+                        let verdict = Programs.word (Tlc.checkModel kept tools e.Models)
+                        Expect.equal verdict "undecided: not checked in this mode: P" "the verdict")
             }
 
             test "what gives TLC nothing to say is not exported" {

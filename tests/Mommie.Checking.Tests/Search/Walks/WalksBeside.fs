@@ -145,7 +145,7 @@ let tests =
                     let text' = Text.Encoding.Latin1.GetString body
 
                     let older =
-                        Text.Encoding.Latin1.GetBytes(text'.Replace("checkpoint 3", "checkpoint 1"))
+                        Text.Encoding.Latin1.GetBytes(text'.Replace("checkpoint 4", "checkpoint 1"))
 
                     File.WriteAllBytes(path, Array.append older (Security.Cryptography.SHA256.HashData older))
                     let refused = checkWith { walking 1 with Resume = Some path } text

@@ -1,0 +1,50 @@
+------------------------- MODULE MCHandover_sleeper --------------------------
+\* MODEL sleeper of Handover.mommie:339
+\* Liveness across two handovers, with an operator that may crash and a Byzantine replica in the middle epoch.
+EXTENDS Handover_stillborn
+
+CONSTANTS
+  e0,
+  e1,
+  e2,
+  a1,
+  b1,
+  b2,
+  b3,
+  d1,
+  c1,
+  o1
+
+MC_E == {e0, e1, e2}
+
+MC_R == {a1, b1, b2, b3, d1}
+
+MC_C == {c1}
+
+MC_O == {o1}
+
+MC_maxByzantine == (e0 :> 0) @@ (e1 :> 1) @@ (e2 :> 0)
+
+MC_members == (e0 :> {a1}) @@ (e1 :> {b1, b2, b3}) @@ (e2 :> {d1})
+
+MC_parent == (e0 :> e0) @@ (e1 :> e0) @@ (e2 :> e1)
+
+MC_serial == (e0 :> 0) @@ (e1 :> 1) @@ (e2 :> 2)
+
+MC_first == e0
+
+MC_maxSteps == 1
+
+MC_expires == FALSE
+
+MC_AtMost_submit == 1
+
+MC_AtMost_move == 2
+
+\* INT
+MC_Ints == 0..1
+
+\* FAULTY
+MC_Placements == {{o1, b3} \cap R}
+
+==============================================================================

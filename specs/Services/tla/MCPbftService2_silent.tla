@@ -1,0 +1,68 @@
+------------------------ MODULE MCPbftService2_silent ------------------------
+\* MODEL silent of PbftService2.mommie:716
+\* A Byzantine primary proposes nothing. The scenario replaces it, and the search completes the call.
+EXTENDS PbftService2_silent
+
+MC_C == {c1}
+
+MC_R == {r1, r2, r3, r4}
+
+MC_f == 1
+
+MC_batchSize == 1
+
+MC_pipeline == 1
+
+MC_period == 3
+
+MC_window == 3
+
+MC_maxBackoff == 1
+
+MC_span == 2
+
+MC_maxView == 1
+
+MC_Op == {a}
+
+MC_AtMost_submit == 1
+
+MC_AtMost_transfer(self) == 0
+
+MC_Interpretations == {"free"}
+
+\* INT
+MC_Ints == 0..1
+
+MC_OrderR == <<r1, r2, r3, r4>>
+
+\* FAULTY
+MC_Placements == {{r1} \cap (R \cup C)}
+
+MC_MayLieRequest(lie) == TRUE
+
+\* LIES Prepare
+MC_MayLiePrepare(lie2) == FALSE
+
+MC_MayLiePrepare_v(value) == TRUE
+
+MC_MayLiePrepare_n(value2) == TRUE
+
+MC_MayLiePrepare_batch(value3) == TRUE
+
+MC_MayLieStable(lie3) == TRUE
+
+\* LIES Yield
+MC_MayLieYield(lie4) == FALSE
+
+\* LIES ViewChange
+MC_MayLieViewChange(lie5) == FALSE
+
+MC_MayLieViewChange_stable(value4) == TRUE
+
+MC_MayLieViewChange_prepared(value5) == TRUE
+
+\* BOUND
+Bound == \A self2 \in R \ byz : view[self2] = 0 \/ forwarded[self2] = <<>>
+
+==============================================================================
