@@ -264,7 +264,9 @@ let private others: Test list =
             "INIT @@{ PUBLISH [ME, T, NOONE] Y(0); @@}"
             "TRANSITION Go UNLESS [_, ME, NOONE] Y y {{ WHERE 1 / y.n > 0; }} WITHIN tick @@{ hit <- TRUE; @@}"
             plainModel
-        |> states "an UNLESS that may be undefined has a bound line" "in a negated pattern of Go"
+        |> states
+            "an UNLESS that may be undefined has a bound line"
+            "in a negated pattern are found only for statements that its node holds: Go"
 
         program
             "FAULTS { S BYZANTINE; } RECORD Y { Int n; }"

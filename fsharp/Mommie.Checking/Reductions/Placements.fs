@@ -127,15 +127,18 @@ let private unboundOpaque (world: World) (t: Type) =
 
     go Set.empty t
 
+let private patternsOf (world: World) : Pattern list =
+    world.Plan.Nodes
+    |> List.collect (fun n ->
+        let ofInit, ofTransitions = Polarity.ofNode n.Node
+        ofInit @ List.collect snd ofTransitions)
+    |> List.map _.Pattern
+
 /// Record types that every pattern of a NODE asks for by quorums that liars alone do not fill, opaque fields agreeing.
 let private vouched (started: Started) (searched: Value list) : Set<string> =
     let world = started.World
 
-    let looks =
-        world.Plan.Nodes
-        |> List.collect (fun n ->
-            let ofInit, ofTransitions = Polarity.ofNode n.Node
-            ofInit @ List.collect snd ofTransitions)
+    let patterns = patternsOf world
 
     let number (e: Expr) =
         constant started e |> Option.map _.Number |> Option.defaultValue 0L
@@ -167,11 +170,37 @@ let private vouched (started: Started) (searched: Value list) : Set<string> =
                | MultivalentSame _ -> not (unboundOpaque world f.Type))
 
     world.Records.Keys
-    |> Seq.filter (fun r ->
-        looks
-        |> List.filter (fun l -> l.Pattern.Record = r)
-        |> List.forall (fun l -> isVouched l.Pattern))
+    |> Seq.filter (fun r -> patterns |> List.filter (fun p -> p.Record = r) |> List.forall isVouched)
     |> Set.ofSeq
+
+/// The principals whose lies may need a node that is honest in one placement and Byzantine in a larger one.
+///
+/// Such a node makes no calls and publishes nothing. Its results are then not among the lies, nor are its records inside records of their
+/// own type, where DEPTH may forbid inventing them. Lie coverage tests neither. The results do not matter in a vouched type: a quorum
+/// has a member that is honest in the larger placement too, and says the same.
+let private borrowing (world: World) (vouchedTypes: Set<string>) : Value =
+    let isReturnedByHistory (t: Type) : bool =
+        unboundOpaque world t
+        && world.Program.Externs
+           |> List.exists (fun e -> e.Result = Some t && not e.Kind.IsPure)
+
+    let borrows (p: Pattern) : bool =
+        Restrictions.typesIn world.Program (TRecord p.Record)
+        |> List.exists (fun t ->
+            match t with
+            | TRecord name -> Restrictions.isRecursive world.Program name
+            | TOpaque _ -> isReturnedByHistory t && not (vouchedTypes.Contains p.Record)
+            | _ -> false)
+
+    let issuers (p: Pattern) : Value =
+        match Walk.issuerExprs p.Issuer |> List.tryHead |> Option.map _.Type with
+        | Some(TRole role | TSet(TRole role)) -> world.Roles[role]
+        | _ -> set world.Principals
+
+    patternsOf world
+    |> List.filter borrows
+    |> List.map issuers
+    |> List.fold union emptySet
 
 /// All subsets of the size, or the whole where it has fewer.
 let rec private some (size: int) (items: Value list) : Value list list =
@@ -226,9 +255,14 @@ let choose (started: Started) (all: (Value * Value) list) : Choice option =
         let varies p = not (contains fixedPrincipals p)
         let placements = all |> List.map fst
 
+        let vouchedTypes = vouched started placements
+        let borrowers = borrowing world vouchedTypes
+
         // b, and what differs varies
         let covers (larger: Value) (smaller: Value) =
-            subset smaller larger && (minus larger smaller).Items |> Array.forall varies
+            subset smaller larger
+            && (minus larger smaller).Items |> Array.forall varies
+            && (intersect smaller borrowers).Items.Length = 0
 
         let width =
             parts
@@ -274,5 +308,5 @@ let choose (started: Started) (all: (Value * Value) list) : Choice option =
                 {
                     Searched = all |> List.filter (fun (b, _) -> List.contains b searched)
                     Varying = world.Principals |> Array.filter varies
-                    Vouched = vouched started searched
+                    Vouched = vouchedTypes
                 }

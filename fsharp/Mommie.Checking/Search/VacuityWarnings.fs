@@ -36,7 +36,7 @@ let describe (model: Model) (u: Unmet) : Diagnostic =
         Diagnostic.warning
             "MOM4021"
             u.Span
-            $"Byzantine nodes can invent no {u.Text} in MODEL {model.Name}, which has no value of type {fieldType} for them"
+            $"Byzantine nodes can invent no {u.Text} in MODEL {model.Name}, which gives them no {fieldType}"
         |> Diagnostic.withMend (
             if fieldType = "String" then
                 "Write the strings that they should use into the program, as in `ASSUME \"another\" != \"\";`."

@@ -281,6 +281,11 @@ let private concludeTemporal (emitted: Emit.ModelEmission) (live: Liveness) (rep
                 ]
             else
                 Verdict.Holds, None, []
+        // A condition is undefined in a state that TLC reached. In `verify` too, that leaves the property undecided.
+        | Some _ when report.Trace.Count > 0 && report.Errors.Count > 0 ->
+            let why = $"{property.Name}: {complaint report}"
+            let fix = "Guard the condition so that it is defined in every state."
+            Verdict.Undecided why, None, [ Reporting.Findings.notDecided model property why fix ]
         | Some _ -> Verdict.Undecided "TLC ended without a verdict", None, [ noVerdict model (complaint report) ]
 
     { result emitted report verdict [ property.Name ] violation diagnostics with
@@ -579,6 +584,8 @@ let checkModel (options: TlcOptions) (tools: Tools) (emitted: Emit.ModelEmission
         Bounds =
             [
                 yield! lines.All
+                if not (resolved.Model.Bounds.IsEmpty && resolved.Model.GlobalBounds.IsEmpty) then
+                    "BOUND cuts off the states outside it, if there are any: they are checked but not explored"
                 if not (RetireCheck.retired resolved.Program.Nodes).IsEmpty then
                     "TLC does not look whether what is RETIREd is used again; verify does"
                 yield! results |> List.collect _.Bounds |> List.distinct

@@ -652,7 +652,7 @@ let internal layOut
         Live = live |> Option.map (liveness program retire cite)
         Invariants = invariants
         Temporal = temporal
-        Bounds = Restrictions.bounds model byzantine externs junk
+        Bounds = Restrictions.bounds model byzantine externs junk (answeredBy Reads)
         Limits =
             Restrictions.limits
                 { program with

@@ -102,12 +102,23 @@ let limits (program: Program) (model: Model) byzantine looked (chosen: Extern li
     let answers = chosen |> List.choose _.Result
     let ints = showInts model.Ints
 
+    let unbound (t: Type) : string option =
+        match t with
+        | TOpaque name when not (List.exists (fst >> (=) name) model.Carriers) -> Some name
+        | _ -> None
+
     [
         for who, types in [ "Byzantine nodes use", lies; "inputs use", handed; "EXTERNs return", answers ] do
             if List.exists (hasInt program) types then
                 {
                     Text = who + " integers " + ints
                     Widen = "INT a .. b;"
+                }
+        for who, types in [ "inputs use", handed; "EXTERNs return, inside other values,", answers ] do
+            for opaque in List.collect (typesIn program) types |> List.choose unbound |> List.distinct do
+                {
+                    Text = $"{who} no {opaque}, since the MODEL lists none"
+                    Widen = opaque + " = {x, y};"
                 }
         if List.exists (hasString program) (lies @ handed @ answers) then
             {
@@ -132,8 +143,8 @@ let limits (program: Program) (model: Model) byzantine looked (chosen: Extern li
             perRun program "duplicate" model.MostDuplicates "DUPLICATES AT MOST n;"
     ]
 
-/// The other restrictions, as sentences.
-let bounds (model: Model) byzantine adversarial junk =
+/// The other restrictions, as sentences. `reads`: the called READS with opaque results, which are terms under both interpretations.
+let bounds (model: Model) byzantine adversarial junk (reads: Extern list) =
     [
         if byzantine then
             for o in junk do
@@ -144,7 +155,9 @@ let bounds (model: Model) byzantine adversarial junk =
         if model.ExternFree then
             yield "EXTERN FREE: results of EXTERNs are only taken to be all different, never equal by chance"
         else if adversarial then
-            yield "the results of each opaque EXTERN are tried as all distinct, and as possibly equal"
+            yield "opaque results of EXTERNs are tried as all distinct, and as drawn from two values"
+        for e in reads do
+            yield $"results of {e.Name} are equal only for equal arguments and histories of calls"
         if model.Faulty.IsSome then
             yield "FAULTY fixes who is faulty"
     ]

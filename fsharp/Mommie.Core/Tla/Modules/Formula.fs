@@ -30,13 +30,15 @@ let nests (p: Property) =
         p.Formula
 
 /// Whether the value is the same in every state of every run: TLC lists the members of a set before it knows a state.
-let private isConstant (em: Emission) (e: MExpr) =
+/// `varying`: the LET names whose values are not.
+let private isConstant (em: Emission) (varying: Set<string>) (e: MExpr) =
     not (
         Walk.exists
             (fun e ->
                 match e.Node with
                 | BuiltinCall(Builtin.Honest, _) -> em.Plan.Byzantine
                 | BuiltinCall(Builtin.Correct, _) -> em.Plan.Byzantine || em.Plan.Crashes
+                | Local name -> varying.Contains name
                 | CallFunction _
                 | CallPure _
                 | CallReads _
@@ -59,14 +61,14 @@ let private isConstant (em: Emission) (e: MExpr) =
     )
 
 /// The set to quantify over, and what says of the member that it is in the set that is meant.
-let private source (s: Scope) (member': Expr) (set: MExpr) : Expr * Expr list =
+let private source (s: Scope) (varying: Set<string>) (member': Expr) (set: MExpr) : Expr * Expr list =
     let em = s.Emission
 
     match set.Node, set.Type with
-    | _ when isConstant em set -> expr s set, []
-    | BuiltinCall(Builtin.Honest, [ inner ]), _ when isConstant em inner ->
+    | _ when isConstant em varying set -> expr s set, []
+    | BuiltinCall(Builtin.Honest, [ inner ]), _ when isConstant em varying inner ->
         expr s inner, [ Infix("\\notin", member', byz em) ]
-    | BuiltinCall(Builtin.Correct, [ inner ]), _ when isConstant em inner ->
+    | BuiltinCall(Builtin.Correct, [ inner ]), _ when isConstant em varying inner ->
         expr s inner,
         [
             if em.Plan.Byzantine then
@@ -85,7 +87,7 @@ let private source (s: Scope) (member': Expr) (set: MExpr) : Expr * Expr list =
 
 /// The formula. `given`: what is true along the run wherever the value of this part matters; conditions are asked under it, since they may have no
 /// value elsewhere (`HONEST(p) => ... p.x ...`).
-let rec private go (s: Scope) (given: Expr list) (e: MExpr) : Expr =
+let rec private go (s: Scope) (varying: Set<string>) (given: Expr list) (e: MExpr) : Expr =
     if not (Reads.isTemporal e) then
         match given with
         | [] -> expr s e
@@ -97,30 +99,37 @@ let rec private go (s: Scope) (given: Expr list) (e: MExpr) : Expr =
             not (Reads.isTemporal a) && not (Reads.dependsOnState a)
 
         match e.Node with
-        | Unary(UnaryOp.Not, a) -> Prefix("~", go s given a)
-        | Binary(BinaryOp.And, a, b) when decides a -> And [ go s given a; go s (given @ [ under a ]) b ]
-        | Binary(BinaryOp.Or, a, b) when decides a -> Or [ go s given a; go s (given @ [ negate (under a) ]) b ]
-        | Binary(BinaryOp.Implies, a, b) when decides a -> Infix("=>", go s given a, go s (given @ [ under a ]) b)
-        | Binary(BinaryOp.And, a, b) -> And [ go s given a; go s given b ]
-        | Binary(BinaryOp.Or, a, b) -> Or [ go s given a; go s given b ]
-        | Binary(BinaryOp.Implies, a, b) -> Infix("=>", go s given a, go s given b)
-        | Always a -> Prefix("[]", go s given a)
-        | Eventually a -> Prefix("<>", go s given a)
-        | LeadsTo(a, b) -> Infix("~>", go s given a, go s given b)
+        | Unary(UnaryOp.Not, a) -> Prefix("~", go s varying given a)
+        | Binary(BinaryOp.And, a, b) when decides a ->
+            And [ go s varying given a; go s varying (given @ [ under a ]) b ]
+        | Binary(BinaryOp.Or, a, b) when decides a ->
+            Or [ go s varying given a; go s varying (given @ [ negate (under a) ]) b ]
+        | Binary(BinaryOp.Implies, a, b) when decides a ->
+            Infix("=>", go s varying given a, go s varying (given @ [ under a ]) b)
+        | Binary(BinaryOp.And, a, b) -> And [ go s varying given a; go s varying given b ]
+        | Binary(BinaryOp.Or, a, b) -> Or [ go s varying given a; go s varying given b ]
+        | Binary(BinaryOp.Implies, a, b) -> Infix("=>", go s varying given a, go s varying given b)
+        | Always a -> Prefix("[]", go s varying given a)
+        | Eventually a -> Prefix("<>", go s varying given a)
+        | LeadsTo(a, b) -> Infix("~>", go s varying given a, go s varying given b)
         | ExprNode.Let(b, value, body) ->
             go
                 { s with
                     Locals = Map.add b.Name (expr s value) s.Locals
                 }
+                (if isConstant s.Emission varying value then
+                     varying
+                 else
+                     varying.Add b.Name)
                 given
                 body
         | Quantified(quantifier, generators, body) ->
             let rec each given (generators: Generator list) =
                 match generators with
-                | [] -> go s given body
+                | [] -> go s varying given body
                 | g :: rest ->
                     let name = bindName s g.Binder
-                    let set, guards = source s (Name name) g.Source
+                    let set, guards = source s varying (Name name) g.Source
                     let inner = each (given @ guards) rest
 
                     match quantifier, guards with
@@ -132,4 +141,4 @@ let rec private go (s: Scope) (given: Expr list) (e: MExpr) : Expr =
         | _ -> raise (Unsayable(e.Span, "a temporal operator stands where TLC has no temporal formula"))
 
 /// The property as a formula. Raises `Unsayable`.
-let property (e: Emission) (p: Property) : Expr = go (outside e) [] p.Formula
+let property (e: Emission) (p: Property) : Expr = go (outside e) Set.empty [] p.Formula

@@ -36,9 +36,25 @@ let private resets (e: Emission) (kind: FaultKind) (self: Expr) (node: Plan.Node
             Self = self
         }
 
+    let initial =
+        [
+            for v in node.Node.Variables |> List.filter (Restarts.resets kind) -> v.Name, expr scope v.Initial
+        ]
+
+    let restarted =
+        { scope with
+            Assigned = Map initial
+            Called = true
+        }
+
+    let global' (variable: string) : string =
+        e.Names.Global(Key.variable role variable, variable)
+
     [
-        for v in node.Node.Variables |> List.filter (Restarts.resets kind) do
-            e.Names.Global(Key.variable role v.Name, v.Name), expr scope v.Initial
+        for variable, value in initial do
+            global' variable, value
+        for v in node.Node.Variables |> List.filter Returned.isRecord do
+            global' v.Name, union (At(Name(global' v.Name), self)) (expr restarted v.Initial)
         if node.Started then
             stateName e ("started " + role), Bool false
         if node.History then

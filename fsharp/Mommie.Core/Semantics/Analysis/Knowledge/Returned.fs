@@ -1,8 +1,8 @@
 /// Records the opaque values that EXTERNs return to honest nodes, so that Byzantine nodes can use them (docs/semantics.md, Lies).
 ///
 /// A stateful call leaves its trace in the node's history. A PURE or READS call leaves none, so the program is given a GHOST variable
-/// for each opaque type, to which its bodies add. As an ordinary variable it needs no support in the machines, the reductions or the
-/// TLA+. It only grows, even across a restart, so lies only grow along a run.
+/// for each opaque type, to which its bodies add. The machines, the reductions and the TLA+ treat it as an ordinary variable,
+/// except that a restart adds its initial value again. It only grows, so lies only grow along a run.
 module Mommie.Core.Semantics.Returned
 
 open Mommie.Core.Text
