@@ -12,6 +12,20 @@ let withItem (item: string) (text: string) : string =
 let nodeOf (role: string) (text: string) : string =
     Regex.Match(text, $@"^NODE {role} .*?^}}", RegexOptions.Multiline ||| RegexOptions.Singleline).Value
 
+/// Sometimes lets a second principal be Byzantine, so that one non-empty placement of faults contains another.
+let withAccomplices (choices: Choices) (schema: Schema) (text: string) : string =
+    let clause = "A BYZANTINE AT MOST 1;"
+
+    if
+        text.Contains "FAULTY"
+        || not (choices.Chance(if schema.Favoured.IsEmpty then 8 else 30))
+    then
+        text
+    elif (roleOf schema "Alpha").Members.Length > 2 then
+        text.Replace(clause, "A BYZANTINE AT MOST 2;")
+    else
+        text.Replace(clause, clause + " B BYZANTINE;")
+
 let private withRestarts (choices: Choices) (schema: Schema) (text: string) : string =
     let clause (kind: string) : string =
         let role =

@@ -426,6 +426,7 @@ let generate (seed: int) : string =
     text
     |> (if usesHashes then Hashes.interpret themes else id)
     |> (if omitsLimits then Limits.omit themes schema else id)
+    |> Disruptions.withAccomplices themes schema
     |> Disruptions.add seed schema
     |> Scenarios.extend scope
 
