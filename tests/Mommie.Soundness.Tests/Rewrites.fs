@@ -508,6 +508,17 @@ let private withLies (change: Model -> Model) (p: Program) : Program =
 let private hasSequences (p: Program) : bool =
     p.Records |> List.exists (fun r -> r.Fields |> List.exists _.Type.IsTSeq)
 
+/// The checker numbers principals by their first appearance, which must not show in ORDER.
+let private reverseRoles (p: Program) : Program =
+    if p.Roles |> List.exists _.Parent.IsSome then
+        { p with Roles = List.rev p.Roles }
+        |> onModel (fun m ->
+            { m with
+                Principals = List.rev m.Principals
+            })
+    else
+        p
+
 /// All rewrites.
 let all: Rewrite list =
     [
@@ -542,6 +553,7 @@ let all: Rewrite list =
                 { keep with
                     Transition = whereForUnless
                 })
+        rewrite 1 "roles declared in reverse" Effect.Same reverseRoles
         rewrite 4 "every type tracked" Effect.SameStates trackEverything
         rewrite 3 "an irrelevant CITING" Effect.Same citeNothing
         rewrite 8 "an irrelevant CHECK" Effect.SameStates checkEverything

@@ -53,10 +53,12 @@ let private unfavourable (matcher: Matcher) (initial: Point list) (outcome: Outc
         [ for call, _ in blamed -> call.Items[0].Text ]
     | _ -> []
 
+/// `outside` is given an initial state of each placement and interpretation that has none within BOUND, and so no attempt.
 let private attempts
     (started: Start.Started)
     (matcher: Matcher)
     (steps: ScenarioStep[])
+    (outside: State -> unit)
     (placement: Value * Value)
     : Attempt seq =
     let states = ResizeArray<State>()
@@ -83,9 +85,12 @@ let private attempts
 
     states
     |> Seq.groupBy (fun state -> isTrue state[Place.adversarial])
-    |> Seq.map (snd >> matcher.Points)
-    |> Seq.filter (List.isEmpty >> not)
-    |> Seq.map attempt
+    |> Seq.choose (fun (_, group) ->
+        match matcher.Points group with
+        | [] ->
+            outside (Seq.head group)
+            None
+        | points -> Some(attempt points))
 
 let private traceTo (started: Start.Started) (matcher: Matcher) (last: Point) : Trace.Trace =
     let machine = Machine(started, Tracing = true)
@@ -220,7 +225,7 @@ let private report
             Run = record ("mismatch", why, span) at
         }
 
-let private resolution (world: World) (made: Attempt list) : Resolution =
+let private resolution (world: World) (made: Attempt list) (outside: State seq) : Resolution =
     let plan = world.Plan
 
     let script (first: State) (requires: Expr list, beats: Beat list) : Script =
@@ -266,6 +271,9 @@ let private resolution (world: World) (made: Attempt list) : Resolution =
                 for a in made do
                     if a.Outcome.IsStuck && placement a.First <> "" then
                         placement a.First
+                for state in outside do
+                    if placement state <> "" then
+                        placement state + ": the initial states are outside BOUND"
             ]
         CutShort =
             made
@@ -315,9 +323,13 @@ let private search
             | [], Ok placements ->
                 started.World.Interrupt <- Result.interrupt options.Cancel
                 let matcher = Matcher(options, started, steps)
-                let made = take (Seq.collect (attempts started matcher steps) placements)
+                let outside = ResizeArray<State>()
+
+                let made =
+                    take (Seq.collect (attempts started matcher steps outside.Add) placements)
+
                 started.World.Interrupt <- System.Threading.CancellationToken.None
-                resolution started.World made, report options started matcher scenario made
+                resolution started.World made outside, report options started matcher scenario made
     with
     | NoValue(span, message, kind) ->
         failed (

@@ -8,7 +8,7 @@ namespace Mommie.Cli.Tests.Verdicts;
 
 /// <summary>
 /// A MODEL means the same to each of its checks, and to TLC. Each program in <c>tests/cases/meaning</c> begins with what to expect:
-/// <c>exit</c> and a code, <c>says</c> or <c>omits</c> and a pattern, and <c>verify only</c> if that is a warning of <c>verify</c>.
+/// <c>exit</c> and a code, <c>says</c> or <c>omits</c> and a pattern, and <c>verify only</c> if TLC cannot say the same.
 /// </summary>
 public sealed class MeaningTests
 {

@@ -97,11 +97,15 @@ let private roles (choices: Choices) : Role list =
             Parent = parent
         }
 
+    let alpha = role "Alpha" "A" (choices.Weighted [ 8, 1; 10, 2; 1, 3 ]) None
+
     [
-        role "Alpha" "A" (choices.Weighted [ 8, 1; 10, 2; 1, 3 ]) None
+        alpha
         role "Beta" "B" (choices.Weighted [ 9, 1; 1, 2 ]) None
         if choices.Chance 8 then
-            role "Chief" "C" 1 (Some "A")
+            { role "Chief" "C" 1 (Some "A") with
+                Members = [ List.last alpha.Members ]
+            }
     ]
 
 let private records (choices: Choices) (favoured: Type list) (scalars: Type list) : Signature list =

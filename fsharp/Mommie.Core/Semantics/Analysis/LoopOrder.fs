@@ -67,3 +67,18 @@ let interfering (node: Node) : Statement list =
         match s.Node with
         | ForEach(item, source, body) -> source.Type.IsTSet && not (isIndependent node item body)
         | _ -> false)
+
+/// Those, and the loops over sets that call an EXTERN which the MODEL does not define: its results may follow the order of the calls.
+let orderSensitive (model: Model) (node: Node) : Statement list =
+    let isOpenCall (s: Statement) : bool =
+        match s.Node with
+        | LocalExtern(_, name, _)
+        | CallExtern(name, _) -> not (List.exists (fun (d: ExternDefinition) -> d.Name = name) model.Externs)
+        | _ -> false
+
+    let calls (s: Statement) : bool =
+        match s.Node with
+        | ForEach(_, source, body) -> source.Type.IsTSet && Seq.exists isOpenCall (Walk.statements body)
+        | _ -> false
+
+    interfering node @ List.filter calls (Walk.nodeStatements node)

@@ -226,6 +226,9 @@ let private calls (n: Node) =
 
 let private expressionCalls (e: Expr) : Set<string> = Reads.externs (Reads.through [] [ e ])
 
+let private externsOf (n: Node) : Set<string> =
+    Set.unionMany (calls n :: List.map expressionCalls (Walk.nodeExprs n))
+
 /// The expressions of a statement's patterns that the machine evaluates. Only a temporal property depends on UNTIL and CITING.
 let private patternExprs (isLive: bool) (s: Statement) : Expr list =
     match s.Node with
@@ -652,7 +655,9 @@ let internal layOut
         Live = live |> Option.map (liveness program retire cite)
         Invariants = invariants
         Temporal = temporal
-        Bounds = Restrictions.bounds model byzantine externs junk (answeredBy Reads)
+        Bounds =
+            Restrictions.bounds model byzantine externs junk (answeredBy Reads)
+            @ List.collect (externsOf >> Restrictions.ofDefinitions program model) program.Nodes
         Limits =
             Restrictions.limits
                 { program with

@@ -161,3 +161,21 @@ let bounds (model: Model) byzantine adversarial junk (reads: Extern list) =
         if model.Faulty.IsSome then
             yield "FAULTY fixes who is faulty"
     ]
+
+/// A stateful EXTERN that the MODEL defines leaves no history. That is a restriction if its node calls one that reads the history.
+let ofDefinitions (program: Program) (model: Model) (called: Set<string>) : string list =
+    let defined, others =
+        program.Externs
+        |> List.filter (_.Name >> called.Contains)
+        |> List.partition (fun e -> model.Externs |> List.exists (fun d -> d.Name = e.Name))
+
+    let readers =
+        others
+        |> List.filter (fun e -> e.Result.IsSome && (e.Kind.IsStateful || e.Kind.IsReads))
+        |> List.map _.Name
+
+    [
+        for e in defined do
+            if e.Kind.IsStateful && not readers.IsEmpty then
+                $"""calls of {e.Name}, which the MODEL defines, do not change what {String.concat " or " readers} returns"""
+    ]

@@ -42,7 +42,7 @@ let private ofKnowledge (plan: Plan) : string list =
             if not (List.contains opaque plan.Junk) && e.Kind.IsReads then
                 $"Byzantine nodes use only those results of {e.Name} that honest nodes have computed"
             elif Returned.hasOpenArguments plan.Program plan.Model e then
-                $"for arguments outside the universe of inputs, Byzantine nodes use only those results of {e.Name} that honest nodes have computed"
+                $"for arguments outside the universe of inputs, Byzantine nodes use only those results of {e.Name} that honest nodes have computed; some that only a condition uses may be missing"
     ]
 
 let private ofSinks (isAlone: bool) (pruned: Sinks.LeftOut) : string list =

@@ -79,3 +79,9 @@ let demandedFields (e: Emission) (record: Record) : (int * string) list =
     |> List.map _.Name
     |> List.indexed
     |> List.filter (fun (_, name) -> e.Demands.Contains(key record.Name name))
+
+/// Whether some MODEL restricts the record type and the module lists its lies, if only inside another record.
+let isDemanded (e: Emission) (record: string) : bool =
+    e.Restricted.Contains record
+    && e.Demands
+       |> Seq.exists _.StartsWith($"lies {record} in ", System.StringComparison.Ordinal)

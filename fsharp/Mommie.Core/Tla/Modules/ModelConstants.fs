@@ -241,7 +241,7 @@ let private giveFieldLies
 /// The restrictions written with LIES.
 let private giveLies (base': Emission) (e: Emission) (plan: Plan.Plan) (values: ConstantValues) : unit =
     for r in plan.Program.Records do
-        if e.Restricted.Contains r.Name && base'.Demands.Contains $"lies {r.Name} in " then
+        if LieRestrictions.isDemanded base' r.Name then
             let operator = mayLie e r.Name
 
             match plan.Model.Lies |> List.filter (fun l -> l.Record = r.Name) with

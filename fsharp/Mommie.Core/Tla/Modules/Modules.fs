@@ -126,7 +126,7 @@ let private programConstants (e: Emission) : Declared list =
 /// The constant operators by which a MODEL restricts what Byzantine nodes say.
 let private lieConstants (e: Emission) : Declared list =
     e.Program.Records
-    |> List.filter (fun r -> e.Restricted.Contains r.Name && e.Demands.Contains $"lies {r.Name} in ")
+    |> List.filter (_.Name >> LieRestrictions.isDemanded e)
     |> List.collect (fun r ->
         [
             declared (mayLie e r.Name) 1 ("LIES " + r.Name)

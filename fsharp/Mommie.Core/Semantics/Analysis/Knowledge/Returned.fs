@@ -112,10 +112,60 @@ let private addTo (opaque: string) (span: Span) (sets: Expr list) : Statement li
             }
     ]
 
+let private triggerNames (t: Transition) : Set<string> =
+    instanceBinders t
+    @ List.collect patternBinders (t.When @ Option.toList t.Unless)
+    |> List.map _.Name
+    |> set
+
+/// The results that a pattern computes without the names that it binds, or the `missing` ones.
+let private inPattern (results: CallResults.Builder) (missing: string list) (p: Pattern) : Expr list =
+    let names = set (missing @ List.map (fun (b: Binder) -> b.Name) (patternBinders p))
+    Walk.patternExprs p |> List.collect (fun e -> results.Possible(names, e))
+
+/// The results of a statement's UNTIL, CITING or RETIRE.
+let private inSelectors (results: CallResults.Builder) (s: Statement) : Expr list =
+    match s.Node with
+    | PublishStatement p ->
+        [
+            yield! Option.toList p.Until |> List.collect (inPattern results [])
+            for generators, cited in List.map Walk.flatten p.Citing do
+                yield! inPattern results [ for g in generators -> g.Binder.Name ] cited
+        ]
+    | Retire p -> inPattern results [] p
+    | _ -> []
+
+/// The results that triggers compute from a record alone, such as `hash(proposal.block)`. Its receiver does that without taking a step,
+/// so the publisher records them.
+let private onReceipt (program: Program) (resultsAt: Node -> CallResults.Builder) (record: Expr) : Expr list =
+    let readsNode: Expr -> bool =
+        Walk.exists (fun e -> e.Node.IsVariable || e.Node.IsMe || e.Node.IsCallNodeFunction)
+
+    let apart (name: string) : string = name + "'received"
+
+    let from (results: CallResults.Builder) (t: Transition) (b: Binder) : Expr option =
+        Walk.triggerExprs t
+        |> List.collect (fun e -> results.Possible((triggerNames t).Remove b.Name, e))
+        |> List.filter (fun s -> (Walk.localNames s).Contains b.Name && not (readsNode s))
+        |> CallResults.unionOf
+        |> Option.map (fun s ->
+            { s with
+                Node = Let({ b with Name = apart b.Name }, record, Rename.expr apart s)
+            })
+
+    [
+        for node in program.Nodes do
+            for t in node.Transitions do
+                for b in t.When @ Option.toList t.Unless |> List.choose _.Binder do
+                    if b.Type = record.Type then
+                        yield! Option.toList (from (resultsAt node) t b)
+    ]
+
 /// Precedes each statement with one that records its results.
 let private recording
     (program: Program)
     (results: CallResults.Builder)
+    (received: Expr -> Expr list)
     (opaque: string)
     (s: Statement)
     : Statement list =
@@ -138,13 +188,13 @@ let private recording
         | Assign(name, _) when name.StartsWith(prefix, System.StringComparison.Ordinal) -> []
         | _ -> Walk.statementExprs s
 
-    addTo opaque s.Span (List.collect results.Evaluated exprs) @ [ s ]
+    let ofReceivers =
+        match s.Node with
+        | PublishStatement p -> received p.Record
+        | _ -> []
 
-let private triggerNames (t: Transition) : Set<string> =
-    instanceBinders t
-    @ List.collect patternBinders (t.When @ Option.toList t.Unless)
-    |> List.map _.Name
-    |> set
+    addTo opaque s.Span (List.collect results.Evaluated exprs @ inSelectors results s @ ofReceivers)
+    @ [ s ]
 
 /// The results that the triggers compute from the node's variables alone. A node that waits for `hash(expected)` has computed that
 /// before any firing, so these are recorded whenever the variables change.
@@ -169,9 +219,10 @@ let private inNode (program: Program) (model: Model) (node: Node) (opaque: strin
     let isTracked (name: string) : bool =
         externs |> List.exists (fun e -> e.Name = name)
 
-    let results =
-        CallResults.Builder(program, node, TOpaque opaque, isTracked, isTotal program model)
+    let resultsAt (at: Node) : CallResults.Builder =
+        CallResults.Builder(program, at, TOpaque opaque, isTracked, isTotal program model)
 
+    let results = resultsAt node
     let standing = awaited node results
 
     let closing (span: Span) (body: Statement list) : Statement list =
@@ -179,7 +230,8 @@ let private inNode (program: Program) (model: Model) (node: Node) (opaque: strin
 
     let transition (t: Transition) : Transition list =
         let ofTrigger =
-            List.collect (_.Source >> results.Evaluated) t.Picks
+            List.collect (inPattern results []) t.When
+            @ List.collect (_.Source >> results.Evaluated) t.Picks
             @ List.collect (fun e -> results.Possible(Set.empty, e)) (Option.toList t.Where)
 
         [
@@ -191,7 +243,7 @@ let private inNode (program: Program) (model: Model) (node: Node) (opaque: strin
     let edited =
         Editing.node
             { Editing.keep with
-                Statement = recording program results opaque
+                Statement = recording program results (onReceipt program resultsAt) opaque
                 Transition = transition
             }
             node

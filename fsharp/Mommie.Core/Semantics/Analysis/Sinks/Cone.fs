@@ -169,7 +169,7 @@ let seeds (program: Program) (model: Model) (invariants: Property list) =
     let inLoops =
         [
             for n in program.Nodes do
-                for loop in LoopOrder.interfering n do
+                for loop in LoopOrder.orderSensitive model n do
                     for s in Walk.statements [ loop ] -> n.Role, s.Node
         ]
 

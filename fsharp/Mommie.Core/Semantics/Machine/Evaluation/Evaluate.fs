@@ -519,6 +519,10 @@ type Compiler(world: World) =
         | MakeRecord(name, fields) ->
             let fields = all fields
             fun ctx -> record name (fields |> Array.map (fun f -> f ctx))
+        | BuiltinCall(Builtin.Order, [ { Node = RoleSet role } ]) ->
+            let listed = world.Model.Principals |> List.find (fst >> (=) role) |> snd
+            let order = ofSeq [| for name in listed -> world.ByName[name] |]
+            fun _ -> order
         | BuiltinCall(b, args) -> Operators.builtin span b (all args)
         | Unary(UnaryOp.Not, a) ->
             let a = compile a

@@ -118,7 +118,9 @@ let private restriction (started: Started) (l: LieRestriction) : Universe.Restri
                      },
                      n) when (Walk.localNames n).IsEmpty ->
                 match isField f, value n with
-                | Some i, Some n -> Some(i, int n.Number - (if op = BinaryOp.Less then 1 else 0))
+                | Some i, Some n ->
+                    let limit = int (System.Math.Clamp(n.Number, -1L, int64 System.Int32.MaxValue))
+                    Some(i, limit - (if op = BinaryOp.Less then 1 else 0))
                 | _ -> None
             | _ -> None)
 

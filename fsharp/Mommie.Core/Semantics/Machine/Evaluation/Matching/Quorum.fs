@@ -228,7 +228,7 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         if n <= 0L then
             noValue ErrorKind.EmptyQuorum countSpan (sprintf "a quorum of %d issuers" n)
 
-        int n
+        int (min n (int64 Int32.MaxValue))
 
     // Nodes that run ask how many are needed where somebody has said something.
     let asked (ctx: Context) =
