@@ -742,7 +742,7 @@ and pattern (scope: Scope) (place: Position) (depth: int) (wish: Wish) : string 
             [
                 $"(IF {fst issuers.Head} == {{}} THEN {leaf scope r.Result} ELSE {leaf scope r.Result});"
             ]
-        elif wants Position.WholeRecord 5 then
+        elif wants Position.WholeRecord (if binder.IsEmpty then 15 else 5) then
             [
                 $"({part own wish Position.WholeRecord r.Result (fun () -> expr own r.Result depth)});"
             ]
@@ -770,12 +770,21 @@ and pattern (scope: Scope) (place: Position) (depth: int) (wish: Wish) : string 
         else
             "ME"
 
+    // A quorum's auditor slot may read its record, but not its issuers.
+    let audited =
+        if isQuorum then
+            { own with
+                Locals = List.except issuers own.Locals
+            }
+        else
+            own
+
     let body =
         match List.concat constraints @ equality @ where with
         | [] -> ""
         | all -> " {{ " + String.concat " " all + " }}"
 
-    $"""[{slot}, {verifier}, {auditorSlot (if isQuorum then scope else own) 0 wish}] {String.concat " " (r.Name :: binder)}{body}""",
+    $"""[{slot}, {verifier}, {auditorSlot audited 0 wish}] {String.concat " " (r.Name :: binder)}{body}""",
     bind (issuers @ bound @ List.concat maps) scope
 
 let private isDue (scope: Scope) (focus: Focus) : bool =

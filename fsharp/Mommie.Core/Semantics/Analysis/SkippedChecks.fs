@@ -137,8 +137,9 @@ let private ofUnevaluated (program: Program) (model: Model) : string list =
                 $"evaluation errors in LIES {lies.Record} are found only for lies that a pattern examines"
     ]
 
-/// A lie is taken in with ANYONE for an auditor slot that is not closed, and then satisfies the type's other slots too.
-let private ofLies (node: Node) : string list =
+/// A lie is taken in with ANYONE for an auditor slot that is not closed, and then satisfies the type's other slots too. That
+/// can disable a step, and for the types in `heldWhileFair` it can make a step due that a real lie does not enable.
+let internal ofLies (heldWhileFair: string list) (node: Node) : string list =
     let ofInit, ofTransitions = Polarity.ofNode node
 
     [
@@ -149,7 +150,8 @@ let private ofLies (node: Node) : string list =
             if
                 demanding
                 |> List.exists (fun look -> not (List.forall Reads.isClosed (Walk.auditorExprs look.Pattern.Auditor)))
-                && demanding |> List.exists (fun look -> not look.Sense.IsPositive)
+                && (List.contains record heldWhileFair
+                    || demanding |> List.exists (fun look -> not look.Sense.IsPositive))
             then
                 $"a Byzantine {record} that passes an auditor slot with a variable or name is auditable by ANYONE"
     ]
@@ -161,5 +163,8 @@ let describe (program: Program) (model: Model) : string list =
     ofRetire program
     @ List.collect ofLoops program.Nodes
     @ ofUnevaluated program model
-    @ (if hasLies then List.collect ofLies program.Nodes else [])
+    @ (if hasLies then
+           List.collect (ofLies []) program.Nodes
+       else
+           [])
     |> List.distinct

@@ -45,6 +45,12 @@ let private ofKnowledge (plan: Plan) : string list =
                 $"for arguments outside the universe of inputs, Byzantine nodes use only those results of {e.Name} that honest nodes have computed; some that only a condition uses may be missing"
     ]
 
+let private ofFairness (plan: Plan) : string list =
+    if plan.Live.IsSome && plan.Byzantine then
+        plan.Nodes |> List.collect (fun n -> SkippedChecks.ofLies n.Tracked n.Node)
+    else
+        []
+
 let private ofSinks (isAlone: bool) (pruned: Sinks.LeftOut) : string list =
     let names =
         [
@@ -89,7 +95,7 @@ let describe (resolved: ResolvedModel) (first: Plan) (others: Check list) : Line
         |> List.distinct
 
     let bounds =
-        List.collect (fun plan -> plan.Bounds @ ofKnowledge plan) plans
+        List.collect (fun plan -> plan.Bounds @ ofKnowledge plan @ ofFairness plan) plans
         @ Mommie.Core.Model.Openings.describe resolved.Model
         @ SkippedChecks.describe resolved.Program resolved.Model
         @ ofSinks others.IsEmpty first.LeftOut

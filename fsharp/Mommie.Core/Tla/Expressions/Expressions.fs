@@ -216,7 +216,14 @@ and private callNodeFunction (s: Scope) role name (args: Expr list) : Expr =
             bindings
             |> List.choose (fun (_, name, a) -> if isAtomic a then None else Some(define name [] a))
 
-        let body = expr inner f.Body
+        // The caller may have bound the same names, and TLA+ allows no shadowing.
+        let apart (local: string) : string =
+            if f.Parameters |> List.exists (fun p -> p.Name = local) then
+                local
+            else
+                $"{local}_{name}"
+
+        let body = expr inner (Rename.expr apart f.Body)
         if definitions.IsEmpty then body else Let(definitions, body)
 
 /// A pattern: clauses that hold exactly when it matches and bind what it binds.

@@ -203,19 +203,19 @@ let private readerOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p:
 
     /// The record as a name: given by the pattern, or one of `candidates`.
     let takeRecord (candidates: unit -> Expr) =
+        // With equalities on fields as well as on the whole, what the whole does not say is still to be checked.
+        let rest (x: Expr) (whole: Expr) : Clause list =
+            if p.Is.IsEmpty then
+                []
+            else
+                equalities x |> List.filter (fun c -> c <> equal x whole) |> guards
+
         match given with
-        | Some e when p.Binder.IsNone && isAtomic e -> [], e
+        | Some e when p.Binder.IsNone && isAtomic e -> rest e e, e
         | Some e ->
             let n = name ()
             let x = Name n
-            // With equalities on fields as well as on the whole, what the whole does not say is still to be checked.
-            let rest =
-                if p.Is.IsEmpty then
-                    []
-                else
-                    equalities x |> List.filter (fun c -> c <> equal x e)
-
-            [ Define(n, e) ] @ guards rest, x
+            Define(n, e) :: rest x e, x
         | None ->
             let n = name ()
             let x = Name n

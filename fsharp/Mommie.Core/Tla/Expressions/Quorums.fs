@@ -112,9 +112,19 @@ type Quorum
 
         Candidates.candidates expr s m p request (Name i) (reader.Show(Some(Name i)))
 
+    /// Those among which the record is sought. Until it is bound, an auditor slot that reads it cannot be evaluated.
+    let listed (exposed: int list) : Expr =
+        let audited =
+            Walk.auditorExprs p.Auditor |> List.map Walk.localNames |> Set.unionMany
+
+        if p.Binder |> Option.exists (_.Name >> audited.Contains) then
+            reader.ShowAnything()
+        else
+            tried [] exposed
+
     let ofUnivalent () : Matched =
         let take, x =
-            reader.Take(fun () -> Prefix("UNION", Image(tried [] (List.map fst fields), [ bound i everyone ])))
+            reader.Take(fun () -> Prefix("UNION", Image(listed (List.map fst fields), [ bound i everyone ])))
 
         let issuers =
             Filter(bound i members, conj (isIn x (reader.Show(Some(Name i))) :: reader.ByIssuer x (Name i)))
@@ -175,7 +185,7 @@ type Quorum
 
         let own () =
             Filter(
-                bound recName (tried [] (List.map fst univalent)),
+                bound recName (listed (List.map fst univalent)),
                 conj (reader.Equalities r @ reader.ByIssuer r (Name i))
             )
             |> simplerFilter
