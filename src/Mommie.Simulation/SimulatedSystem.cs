@@ -56,6 +56,7 @@ public sealed class SimulatedSystem
             throw new SettingException($"{program.Name} has no INVARIANT {unknown}");
         }
 
+        Handshakes = new(this);
         rehearsed = new(() => Rehearsal.Of(this));
         sayings = new(() => Rehearsal.Sayings(this));
         records = new(() => Rehearsal.Records(this));
@@ -82,6 +83,8 @@ public sealed class SimulatedSystem
     internal Callers Callers { get; }
 
     internal KeySet Keys { get; }
+
+    internal Handshakes Handshakes { get; }
 
     internal NodeSetting Setting { get; }
 

@@ -1,3 +1,5 @@
+using Mommie.Runtime.Modules.Tokens;
+
 namespace Mommie.Runtime.Hosting;
 
 /// <summary>How much room and time the host of a node gives to others. Every queue and every wait has one of these limits.</summary>
@@ -67,6 +69,9 @@ public sealed record HostLimits
 
     /// <summary>The least time between two snapshots, unless the write-ahead log outgrows <see cref="LogBytes"/> many times over.</summary>
     internal TimeSpan SnapshotInterval { get; init; }
+
+    /// <summary>The most entries of any cache. No promise depends on it, and simulations shrink it to show that.</summary>
+    internal int CacheEntries { get; init; } = Notary.DefaultCacheEntries;
 
     /// <summary>Whether fields travel by their hash also where that saves nothing: the values of a simulation are all short.</summary>
     internal bool HashesShortFields { get; init; }

@@ -22,6 +22,12 @@ public sealed class Notary : INotary, IEvidenceHolder, IDisposable
     /// <summary>How many signatures a message can make a node check before its sender is known.</summary>
     public const int MostSignaturesOfStrangers = 5;
 
+    /// <summary>The default evidence quota of each issuer.</summary>
+    internal const long DefaultEvidenceBytes = 256L << 20;
+
+    /// <summary>The size of the largest caches.</summary>
+    internal const int DefaultCacheEntries = 1 << 16;
+
     private readonly PrincipalTable principals;
     private readonly NotaryParts parts;
     private readonly Sealer sealer;
@@ -40,7 +46,18 @@ public sealed class Notary : INotary, IEvidenceHolder, IDisposable
         IReadOnlyList<string> recordTypes,
         string me,
         KeyRing keys,
-        long evidencePerIssuer = 256L << 20
+        long evidencePerIssuer = DefaultEvidenceBytes
+    )
+        : this(plan, recordTypes, me, keys, evidencePerIssuer, DefaultCacheEntries) { }
+
+    /// <summary>Makes a notary whose caches hold at most a number of entries each.</summary>
+    internal Notary(
+        Plan plan,
+        IReadOnlyList<string> recordTypes,
+        string me,
+        KeyRing keys,
+        long evidencePerIssuer,
+        int cacheEntries
     )
     {
         if (PlanCheck.Problem(plan) is { } problem)
@@ -54,7 +71,7 @@ public sealed class Notary : INotary, IEvidenceHolder, IDisposable
             throw new ArgumentException($"{me} is no principal of the plan", nameof(me));
         }
 
-        parts = new(plan, recordTypes, principals, number, keys, evidencePerIssuer);
+        parts = new(plan, recordTypes, principals, number, keys, evidencePerIssuer, cacheEntries);
         sealer = new(parts);
         opener = new(parts);
     }

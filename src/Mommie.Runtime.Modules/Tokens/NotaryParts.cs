@@ -21,16 +21,19 @@ internal sealed class NotaryParts : IDisposable
     /// <param name="me">The node.</param>
     /// <param name="keys">Its keys.</param>
     /// <param name="budget">How many bytes of evidence are kept for each issuer.</param>
+    /// <param name="cacheEntries">The most entries of any cache.</param>
     public NotaryParts(
         Plan plan,
         IReadOnlyList<string> recordTypes,
         PrincipalTable principals,
         int me,
         KeyRing keys,
-        long budget
+        long budget,
+        int cacheEntries = Notary.DefaultCacheEntries
     )
     {
         Me = me;
+        CacheEntries = cacheEntries;
         Lines = new(plan, principals, recordTypes);
         Rules = new(Lines);
         Codec = new(principals, recordTypes.Count);
@@ -41,6 +44,9 @@ internal sealed class NotaryParts : IDisposable
 
     /// <summary>The node.</summary>
     public int Me { get; }
+
+    /// <summary>The most entries of any cache.</summary>
+    public int CacheEntries { get; }
 
     /// <summary>The lines of the plan.</summary>
     public LineTable Lines { get; }

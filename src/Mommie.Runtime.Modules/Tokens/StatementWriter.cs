@@ -243,7 +243,7 @@ internal sealed class StatementWriter(NotaryParts parts)
 
         if (!recent.TryGetValue(statement, out var tokens))
         {
-            if (recent.Count == MostRecent)
+            if (recent.Count == Math.Min(MostRecent, parts.CacheEntries))
             {
                 recent.Clear();
             }

@@ -60,6 +60,35 @@ internal sealed class Forger : IDisposable
     internal byte[] Message(WireStatement statement, byte[] tokens) =>
         new SingleMessage(statement, tokens).Write(parts.Codec);
 
+    /// <summary>Tokens of which one is left out or replaced by noise.</summary>
+    internal byte[] Spoil(byte[] tokens)
+    {
+        var reader = new ByteReader(tokens);
+        if (!TokenList.TryRead(ref reader, parts.Lines.Schemes, out var list) || list.Count == 0)
+        {
+            return tokens;
+        }
+
+        var (spoiled, isLeftOut) = (dice.Next(list.Count), dice.Next(2) == 0);
+        var writer = new ByteWriter();
+        writer.Short(list.Count - (isLeftOut ? 1 : 0));
+        foreach (var token in list)
+        {
+            var scheme = parts.Lines.Schemes[token.Scheme];
+            if (spoiled-- != 0)
+            {
+                TokenList.Write(writer, scheme, token.Bytes);
+            }
+            else if (!isLeftOut)
+            {
+                writer.Short(token.Scheme);
+                Noise(writer.Take(scheme.Mechanism.TokenSize));
+            }
+        }
+
+        return writer.Written.ToArray();
+    }
+
     /// <summary>A message of the liar that cites a statement of another.</summary>
     /// <param name="own">What the liar says.</param>
     /// <param name="statement">What it cites.</param>

@@ -153,6 +153,12 @@ internal sealed class Intruder : IDisposable
         }
 
         HasAttacked = true;
+        if (target.Node.Setup.Notary.Attestations is not null && forger.Liar is { } attester && dice.Next(3) == 0)
+        {
+            Instigate(forger, attester, target);
+            return;
+        }
+
         switch (dice.Next(4))
         {
             case 0:
@@ -166,6 +172,26 @@ internal sealed class Intruder : IDisposable
                 Invent(forger, target, Unsaid(s => s.Verifiers.Contains(target.Me)));
                 break;
         }
+    }
+
+    // Attests an invention to everybody, so that honest attesters may echo it while the target waits for them.
+    private void Instigate(Forger forger, Principal liar, Seat target)
+    {
+        var statement = fabricator.For(targets.ConvertAll(t => t.Me), target.Me, isEvidence: true);
+        if (statement is null || watch.IsPublished(statement))
+        {
+            return;
+        }
+
+        foreach (var other in targets.Where(t => !t.Loop.IsStopped && t.Knows(liar)))
+        {
+            if (forger.Attest(statement, other.Me) is { } attestation)
+            {
+                Send(forger, other, other.PeerOf(liar), attestation);
+            }
+        }
+
+        Show(forger, liar, target, statement, system.CarrierOf(liar, target.Me));
     }
 
     // Something that another could say, and has not said.

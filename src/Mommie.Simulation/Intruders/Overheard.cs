@@ -20,9 +20,13 @@ internal sealed class Overheard
     /// <summary>Whether anybody listens.</summary>
     internal bool IsListening { get; init; }
 
+    /// <summary>Is told of each message at once; null if nobody meddles.</summary>
+    internal Action<Heard>? Sealed { get; set; }
+
     /// <summary>A message is sent.</summary>
     internal void Add(Principal sender, Principal receiver, ReadOnlySpan<byte> message)
     {
+        Sealed?.Invoke(new(sender, receiver, message.ToArray()));
         if (!IsListening)
         {
             return;

@@ -1,5 +1,3 @@
-using System.Buffers;
-using System.Buffers.Binary;
 using Mommie.Runtime.Hosting.Connections;
 
 namespace Mommie.Simulation;
@@ -25,24 +23,17 @@ internal sealed class ChunkFaults(Dice dice)
     /// <summary>Rewrites the frames that are about to leave the node.</summary>
     internal void Apply(FrameBuffer output)
     {
-        Span<byte> rest = output.Written.ToArray();
-        output.Undo(0);
-        while (!rest.IsEmpty)
+        foreach (var (kind, content) in output.TakeFrames())
         {
-            var frame = rest.Slice(FrameBuffer.LengthSize, BinaryPrimitives.ReadInt32LittleEndian(rest));
-            rest = rest[(FrameBuffer.LengthSize + frame.Length)..];
-            var kind = (FrameKind)frame[0];
-            var fault = kind is FrameKind.Chunk or FrameKind.Value && frame.Length > 1 ? NextFault() : Fault.None;
+            var fault = kind is FrameKind.Chunk or FrameKind.Value && content.Length > 0 ? NextFault() : Fault.None;
             if (fault == Fault.Corrupt)
             {
-                frame[dice.Next(1, frame.Length)] ^= 1;
+                content[dice.Next(content.Length)] ^= 1;
             }
 
             if (fault != Fault.Withhold)
             {
-                var start = output.Begin(kind);
-                output.Write(fault == Fault.Deny ? [] : frame[1..]);
-                output.End(start);
+                output.Append(new(kind, fault == Fault.Deny ? [] : content));
             }
         }
     }

@@ -62,10 +62,10 @@ internal sealed class Shadow
             inner,
             happening =>
             {
-                var wasOwed = happening.Statement is { } statement && statements.Deliver(core.Me, statement);
+                var kept = happening.Statement is { } statement ? statements.Deliver(core.Me, statement) : [];
                 if (isLive)
                 {
-                    waiting.Add(new(happening, own.Effects = [], wasOwed));
+                    waiting.Add(new(happening, own.Effects = [], kept));
                     believedAtSave = happening.Rebuilds ? statements.BelievedBy(core.Me) : believedAtSave;
                 }
             }
@@ -121,10 +121,7 @@ internal sealed class Shadow
     internal void Crash()
     {
         isLive = false;
-        statements.Lose(
-            core.Me,
-            waiting.Where(w => w.WasOwed && w.Happening.IsNew).Select(w => w.Happening.Statement!)
-        );
+        statements.Lose(core.Me, waiting.Where(w => w.Happening.IsNew).SelectMany(w => w.Kept));
     }
 
     /// <summary>The node starts, and finds so many groups in its log.</summary>
@@ -249,7 +246,7 @@ internal sealed class Shadow
     }
 
     /// <summary>An input that is not on disk yet.</summary>
-    private sealed record Input(Happening Happening, List<object> Effects, bool WasOwed)
+    private sealed record Input(Happening Happening, List<object> Effects, List<Promise> Kept)
     {
         public bool ChangesStable { get; set; }
 

@@ -86,6 +86,12 @@ internal sealed class Seat
     /// <summary>What a Byzantine node does to the chunks that it sends; null for an honest one.</summary>
     internal ChunkFaults? ChunkFaults { get; set; }
 
+    /// <summary>What a Byzantine node does to its other frames; null if it leaves them alone.</summary>
+    internal FrameFaults? FrameFaults { get; set; }
+
+    /// <summary>What it tells everybody in its hello.</summary>
+    internal Guid Incarnation => incarnation;
+
     /// <summary>Takes who is speaking to it.</summary>
     internal Action<Principal>? Hears { get; init; }
 

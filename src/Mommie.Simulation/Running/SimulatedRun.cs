@@ -27,6 +27,8 @@ internal sealed class SimulatedRun
     private readonly StatementWatch statements;
     private readonly Overheard overheard;
     private readonly Intruder? intruder;
+    private readonly Meddler? meddler;
+    private readonly HostLimits limits;
     private readonly Plan plan;
     private readonly StatementCodec codec;
     private readonly Dictionary<Principal, WatchedNotary> notaries = [];
@@ -62,6 +64,8 @@ internal sealed class SimulatedRun
         codec = new(judge.Principals, system.Program.RecordTypes.Count);
         var intrudes = rehearsed is null && dice.Other(6).Next(3) == 0;
         isPatient = rehearsed is null && system.LooksAtDeployment && dice.Other(7).Next(3) == 0;
+        var meddles = isPatient && dice.Other(7).Other(1).Next(3) > 0;
+        limits = rehearsed is null ? ShrunkLimits.Draw(dice.Other(7).Other(2), meddles) : ShrunkLimits.None;
         overheard = new() { IsListening = intrudes || rehearsed is not null };
         plan = rehearsed is null ? system.Plan : system.Elsewhere;
         // What is on its way still takes as long as it did.
@@ -111,6 +115,11 @@ internal sealed class SimulatedRun
         watch.Emitted = Calls.Answer;
         _ = new Caller(system, scheduler, dice.Other(5), weather, seats, Calls);
         intruder = intrudes ? new(system, judge, statements, overheard, Faults, scheduler, dice.Other(8), seats) : null;
+        if (meddles && Faults.Lying.Count > 0)
+        {
+            meddler = new(system, statements, Faults, scheduler, dice.Other(7).Other(3), seats);
+            overheard.Sealed = meddler.Overhear;
+        }
     }
 
     /// <summary>Who fails.</summary>
@@ -201,6 +210,7 @@ internal sealed class SimulatedRun
         }
 
         intruder?.Dispose();
+        meddler?.Dispose();
         foreach (var seat in seats.Where(s => !s.Loop.IsStopped))
         {
             seat.Stop();
@@ -319,7 +329,14 @@ internal sealed class SimulatedRun
 
     private WatchedNotary NotaryOf(Principal me) =>
         notaries[me] = new(
-            new(plan, system.Program.RecordTypes, me.Name, system.Keys.Of(me.Name)),
+            new(
+                plan,
+                system.Program.RecordTypes,
+                me.Name,
+                system.Keys.Of(me.Name),
+                Notary.DefaultEvidenceBytes,
+                limits.CacheEntries
+            ),
             me,
             statements,
             overheard,
@@ -332,14 +349,13 @@ internal sealed class SimulatedRun
         var shadow = new Shadow(watched.CreateCore, watch, statements);
         var program = new SimulatedProgram(system.Program, shadow.Follow);
         var machine = new Machine(me.Name, shadow, scheduler, weather, dice.Other(1));
-        var limits = watched.Limits with { LogBytes = machine.LogBytes };
         machine.Seat = Place(
             loop =>
                 SetupOf(me, program, NotaryOf(me)) with
                 {
                     Log = machine.OpenLog(loop),
                     Packs = machine.OpenPacks(loop),
-                    Limits = limits,
+                    Limits = limits with { LogBytes = machine.LogBytes },
                 },
             0,
             dice
@@ -386,7 +402,7 @@ internal sealed class SimulatedRun
             Notary = notary,
             Application = judge.NewApplication(notes),
             AllowUnproved = true,
-            Limits = new() { HashesShortFields = true },
+            Limits = limits,
             Content = ContentOf(knowsAllContent),
         };
 
@@ -411,13 +427,26 @@ internal sealed class SimulatedRun
         return seat;
     }
 
+    // A Plain line without a channel has no key, and is connected so that the attacks on it can run.
+    private bool CanConnect(Seat one, Seat other) =>
+        other.Knows(one.Me)
+        && (
+            one.NeedsChannel(other.Me)
+            || one.Believes(other.Me)
+            || other.Believes(one.Me)
+            || (
+                system.Handshakes.Succeeds(one.Me, one.Me, other.Me)
+                && system.Handshakes.Succeeds(other.Me, other.Me, one.Me)
+            )
+        );
+
     // Every node talks with one node of each other principal.
     private List<Line> Lines(Weather weather, Dice dice)
     {
         var lines = new List<Line>();
         foreach (var one in seats)
         {
-            foreach (var other in seats.SkipWhile(s => s != one).Where(s => s.Me != one.Me && s.Knows(one.Me)))
+            foreach (var other in seats.SkipWhile(s => s != one).Where(s => s.Me != one.Me && CanConnect(one, s)))
             {
                 if (FaceFor(one, other) == other.Face && FaceFor(other, one) == one.Face)
                 {

@@ -13,24 +13,40 @@ internal sealed record Forgery(IReadOnlyList<string> Steps, bool IsFromElsewhere
 /// Holds what honest nodes are made to believe against what was published: that is what a deployment has to keep, whatever the
 /// program says. The kinds of violations are the codes of the obligations that <c>verify</c> proves.
 /// </summary>
-internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults faults)
+internal sealed class StatementWatch
 {
+    private readonly SimulatedSystem system;
+    private readonly Judge judge;
+    private readonly Faults faults;
+
     // By statement: what each of its publications cited.
     private readonly Dictionary<WireStatement, List<IReadOnlyList<WireStatement>>> published = [];
     private readonly HashSet<(WireStatement, Principal)> believed = [];
-    private readonly Dictionary<(WireStatement Statement, Principal Verifier), string?> owed = [];
-    private readonly HashSet<WireStatement> retired = [];
-    private readonly HashSet<(WireStatement Statement, Principal Verifier)> unpromised = [];
     private readonly Dictionary<Principal, StageRules> rules = [];
-    private readonly StatementNames names = new(system, judge);
-    private bool isOver;
-    private readonly int attestation = system.Program.RecordTypes.Count;
+    private readonly PromiseLedger promises;
+    private readonly StatementNames names;
+    private readonly int attestation;
+
+    internal StatementWatch(SimulatedSystem system, Judge judge, Faults faults)
+    {
+        (this.system, this.judge, this.faults) = (system, judge, faults);
+        var receivers = system.Nodes.Select(node => node.Principal).Where(IsHonest).ToHashSet();
+        promises = new(receivers.Contains, HasBelieved);
+        names = new(system, judge);
+        attestation = system.Program.RecordTypes.Count;
+    }
 
     /// <summary>What went wrong first; null while nothing did.</summary>
     internal Violation? Violation { get; private set; }
 
     /// <summary>How statements that nobody published were made.</summary>
     internal Dictionary<WireStatement, Forgery> Forged { get; } = [];
+
+    /// <summary>Statements that a Byzantine node has passed on without their citations.</summary>
+    internal HashSet<WireStatement> Stripped { get; } = [];
+
+    /// <summary>By issuer and verifier: the Byzantine node that has acknowledged in the verifier's name.</summary>
+    internal Dictionary<(Principal Issuer, Principal Verifier), Principal> Impostors { get; } = [];
 
     /// <summary>Who sent the message that is being read.</summary>
     internal Principal? Sender { get; set; }
@@ -41,8 +57,6 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
     /// <summary>An honest node publishes a statement.</summary>
     internal void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing)
     {
-        // Publishing a statement again sends nothing, also to a verifier that has dropped it since.
-        var isRepeated = IsPublished(statement) && !retired.Contains(statement);
         if (!published.TryGetValue(statement, out var citations))
         {
             published[statement] = citations = [];
@@ -53,33 +67,14 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
             citations.Add(citing);
         }
 
-        retired.Remove(statement);
-        if (isOver || isRepeated)
-        {
-            return;
-        }
-
-        foreach (var verifier in statement.Verifiers.Where(v => v != statement.Issuer && IsHonest(v)))
-        {
-            if (!believed.Contains((statement, verifier)))
-            {
-                owed.TryAdd((statement, verifier), null);
-            }
-        }
+        promises.Publish(statement, citing);
     }
 
-    /// <summary>Nobody is owed what is published from now on.</summary>
-    internal void StopPublishing() => isOver = true;
+    /// <inheritdoc cref="PromiseLedger.Close"/>
+    internal void StopPublishing() => promises.Close();
 
-    /// <summary>An honest node needs a statement of its own no more: nobody is owed it.</summary>
-    internal void Retire(WireStatement statement)
-    {
-        retired.Add(statement);
-        foreach (var verifier in statement.Verifiers)
-        {
-            owed.Remove((statement, verifier));
-        }
-    }
+    /// <inheritdoc cref="PromiseLedger.Retire"/>
+    internal void Retire(WireStatement statement) => promises.Retire(statement);
 
     /// <summary>The UNTIL of a statement holds: the verifiers whose line ends there are no longer owed it.</summary>
     internal void EndPromise(WireStatement statement)
@@ -89,42 +84,25 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
             rules[statement.Issuer] = lines = new(system.Plan, system.Program.RecordTypes, statement.Issuer);
         }
 
-        foreach (var verifier in statement.Verifiers.Where(v => lines.EndsAtUntil(statement, v)))
-        {
-            owed.Remove((statement, verifier));
-            unpromised.Add((statement, verifier));
-        }
+        promises.End(statement, verifier => lines.EndsAtUntil(statement, verifier));
     }
 
     /// <summary>The core of an honest node is given a statement, which includes its chunked content.</summary>
-    /// <returns>Whether the node was owed it until now.</returns>
-    internal bool Deliver(Principal me, WireStatement statement) => owed.Remove((statement, me));
+    /// <returns>The promises that this keeps.</returns>
+    internal List<Promise> Deliver(Principal me, WireStatement statement) => promises.Deliver(statement, me);
 
     /// <summary>An honest node has crashed: it believes nothing until it plays its log, and is owed again what is not in there.</summary>
-    internal void Lose(Principal me, IEnumerable<WireStatement> lost)
+    internal void Lose(Principal me, IEnumerable<Promise> lost)
     {
         believed.RemoveWhere(b => b.Item2 == me);
-        foreach (var statement in lost.Where(s => !retired.Contains(s) && !unpromised.Contains((s, me))))
+        foreach (var promise in lost)
         {
-            owed.TryAdd((statement, me), null);
+            promise.IsKept = false;
         }
     }
 
-    /// <summary>An honest node takes the restart step: its promises end, and those of others to it are renewed.</summary>
-    internal void Restart(Principal me)
-    {
-        foreach (var statement in published.Keys.Where(s => !retired.Contains(s)))
-        {
-            if (statement.Issuer == me)
-            {
-                Retire(statement);
-            }
-            else if (!isOver && statement.Verifiers.Contains(me) && !unpromised.Contains((statement, me)))
-            {
-                owed.TryAdd((statement, me), null);
-            }
-        }
-    }
+    /// <inheritdoc cref="PromiseLedger.Restart"/>
+    internal void Restart(Principal me) => promises.Restart(me);
 
     /// <summary>What a node believes now.</summary>
     internal List<WireStatement> BelievedBy(Principal me) =>
@@ -171,8 +149,8 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
 
         // What its issuer could show to nobody does not come at all.
         // The copy that arrives may be that of any publication, and has to bring only what that one cited.
-        bool IsMissing(WireStatement c) => c.Issuer != me && IsAuditor(c, me) && !believed.Contains((c, me));
-        if (!isCited && cited.TrueForAll(citing => citing.Any(IsMissing)))
+        bool IsMissing(WireStatement c) => PromiseLedger.IsPromised(c, me) && !believed.Contains((c, me));
+        if (!isCited && !Stripped.Contains(statement) && cited.TrueForAll(citing => citing.Any(IsMissing)))
         {
             var missing = cited[^1].First(IsMissing);
             Violation = Broken(
@@ -186,12 +164,12 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
     /// <summary>An honest node has refused what is said to come from an honest one.</summary>
     internal void Refuse(Principal me, WireStatement statement, string reason)
     {
-        if (
-            faults.Lying.Count == 0
-            && Sender is { } relay
-            && relay != statement.Issuer
-            && owed.ContainsKey((statement, me))
-        )
+        if (promises.Find(statement, me) is not { } promise)
+        {
+            return;
+        }
+
+        if (faults.Lying.Count == 0 && Sender is { } relay && relay != statement.Issuer)
         {
             Violation ??= Broken(
                 "VERIFY",
@@ -200,9 +178,9 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
             );
         }
 
-        if (Violation is null && Sender == statement.Issuer && owed.ContainsKey((statement, me)))
+        if (Sender == statement.Issuer)
         {
-            owed[(statement, me)] = reason;
+            promise.Refusal = reason;
         }
     }
 
@@ -211,16 +189,9 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
     /// </summary>
     internal void LookAtDelivery(IReadOnlySet<Principal> living)
     {
-        foreach (var ((statement, verifier), reason) in owed)
+        if (promises.OpenAmong(living).MinBy(promise => promise.IsCitation) is { } open)
         {
-            if (Violation is null && living.Contains(statement.Issuer) && living.Contains(verifier))
-            {
-                Violation = Broken(
-                    CodeOf(statement, verifier, reason),
-                    $"{statement.Issuer} published {names.Of(statement)}, and {verifier} is never convinced of it",
-                    [Why(statement, verifier, reason)]
-                );
-            }
+            Violation ??= Undelivered(open);
         }
     }
 
@@ -236,9 +207,9 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
             ]
         );
 
-    /// <summary>What honest nodes have accepted that others may audit, with the node; not what they have issued.</summary>
+    /// <summary>What honest verifiers have accepted that others may audit, with the verifier; not what they have issued.</summary>
     internal IEnumerable<(WireStatement Statement, Principal Holder)> Auditable =>
-        believed.Where(b => b.Item1.Auditors.IsAnyone || b.Item1.Auditors.Members.Count > 0);
+        believed.Where(b => b.Item1.Auditors != Auditors.NoOne && b.Item1.Verifiers.Contains(b.Item2));
 
     /// <summary>Whether a node has been convinced of a statement.</summary>
     internal bool HasBelieved(WireStatement statement, Principal me) => believed.Contains((statement, me));
@@ -247,11 +218,32 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
     internal void Forget(Principal me, WireStatement statement) => believed.Remove((statement, me));
 
     /// <summary>Whether somebody who lives is owed something.</summary>
-    internal bool IsOwing(IReadOnlySet<Principal> living) =>
-        owed.Keys.Any(o => living.Contains(o.Statement.Issuer) && living.Contains(o.Verifier));
+    internal bool IsOwing(IReadOnlySet<Principal> living) => promises.OpenAmong(living).Any();
 
     private static Violation Broken(string code, string message, IReadOnlyList<string> attack) =>
         new("deployment", code, 0, $"{code} is broken, for {message}") { Attack = attack };
+
+    private Violation Undelivered(Promise promise)
+    {
+        var (issuer, carrier, receiver) = (promise.Carrier.Issuer, promise.Carrier, promise.Receiver);
+        var lost = promise.IsCitation
+            ? $"{issuer} published {names.Of(carrier)}, and {receiver} never gets its citation {names.Of(promise.Statement)}"
+            : $"{issuer} published {names.Of(carrier)}, and {receiver} is never convinced of it";
+        return Impostors.TryGetValue((issuer, receiver), out var impostor)
+                ? Broken(
+                    "HANDSHAKE",
+                    lost,
+                    [
+                        $"{impostor} is Byzantine, and holds the key with which {receiver} authenticates its connections to {issuer}.",
+                        $"{impostor} connects as {receiver} and acknowledges the statement, so {issuer} stops sending it.",
+                    ]
+                )
+            : !promise.IsCitation
+                ? Broken(CodeOf(carrier, receiver, promise.Refusal), lost, [Why(carrier, receiver, promise.Refusal)])
+            : Stripped.Contains(carrier)
+                ? Broken("CITE", lost, [$"A Byzantine node passes it on to {receiver} without its citations."])
+            : Broken("AUDIT-TRANSFER", lost, [$"{issuer} has no evidence for {receiver}, or does not send it."]);
+    }
 
     private string Why(WireStatement statement, Principal verifier, string? reason) =>
         !system.IsCovered(statement, verifier) ? $"Nothing says how {verifier} could know who published it."
@@ -268,7 +260,4 @@ internal sealed class StatementWatch(SimulatedSystem system, Judge judge, Faults
         : "VERIFY";
 
     private bool IsHonest(Principal principal) => !faults.Lying.Contains(principal);
-
-    private static bool IsAuditor(WireStatement statement, Principal principal) =>
-        statement.Auditors.IsAnyone || statement.Auditors.Members.Contains(principal);
 }

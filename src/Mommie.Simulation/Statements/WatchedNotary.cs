@@ -91,7 +91,9 @@ internal sealed class WatchedNotary(
         base.Seal(own, [statement], auditor.Me, whole);
         convinced.Clear();
         var refusal = auditor.Examine(whole.WrittenSpan, isBelieved ? me : null, convinced);
-        if (!convinced.Exists(c => c.Statement.Equals(statement)))
+
+        // An attestation may have left the auditor's cache. Asking for it takes steps, so real citations test that.
+        if (auditor.Attestations?.Awaited is null && !convinced.Exists(c => c.Statement.Equals(statement)))
         {
             watch.NotConvinced(me, auditor.Me, statement, refusal);
         }

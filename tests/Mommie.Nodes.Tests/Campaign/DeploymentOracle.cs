@@ -31,11 +31,6 @@ internal sealed class DeploymentOracle(
     /// <summary>How many runs may pass before a refuted deployment breaks.</summary>
     private const int MaxRuns = 300;
 
-    private const int StepsPerRun = 1_000;
-
-    /// <summary>The average work of a run, in steps and firings, beyond which the remaining runs are short.</summary>
-    private const int WorkPerRun = 100;
-
     /// <summary>Every run ends with forgeries, however short it is.</summary>
     private const int StepsPerShortRun = 2;
 
@@ -43,6 +38,11 @@ internal sealed class DeploymentOracle(
     private static readonly int[] Unnamed = [1, 2, 0, 3];
 
     private readonly Core.Model.Tree.Program typed = Programs.typed(one.Program).ResultValue;
+
+    private int StepsPerRun => one.Family.IsCitations ? 4_000 : 1_000;
+
+    /// <summary>The average work of a run, in steps and firings, beyond which the remaining runs are short.</summary>
+    private int WorkPerRun => one.Family.IsCitations ? 600 : 100;
 
     /// <summary>A prover, which solves an obligation only once however often it recurs. Skips the test without a solver.</summary>
     internal static Proof.Proof.Prover NewProver()
@@ -76,8 +76,8 @@ internal sealed class DeploymentOracle(
                     system,
                     [.. proof.Obligations.Where(o => o.Verdict.IsRefuted).Select(o => o.Code)]
                 );
-            return proof.Verdict.IsProved && Attack(system, Runs) is var (violation, _)
-                ? $"proved, but {violation.Message}\n{string.Join('\n', violation.Attack)}"
+            return proof.Verdict.IsProved && Attack(system, Runs) is var (violation, run)
+                ? $"proved, but in run {run} {violation.Message}\n{string.Join('\n', violation.Attack)}"
                 : null;
         }
         catch (Exception error) when (error is not OutOfMemoryException)
@@ -132,8 +132,10 @@ internal sealed class DeploymentOracle(
     // A forgery needs no honest PUBLISH, only a line to its victim. Any other attack needs a statement that a PUBLISH allows.
     private string? Excuse(SimulatedSystem system, SortedSet<string> codes)
     {
-        if (one.PublishesEverything)
+        if (one.Family.IsPublishers)
             return null;
+        if (one.Family.IsCitations)
+            return "its family only tests proved deployments";
         if (!codes.Overlaps(["AUTHENTIC", "AUDIT-SOUND"]) || codes.Contains("COVER"))
             return "the statement may never be published";
         return Enumerable.Range(0, 3).Any(seed => Run(system, seed, StepsPerRun).Violation is { IsOfProgram: true })
@@ -187,7 +189,7 @@ internal sealed class DeploymentOracle(
             var run = Run(system, seed, work < runs * WorkPerRun ? StepsPerRun : StepsPerShortRun);
             work += run.Steps + run.Firings;
             tally.Count("runs");
-            if (run.Violation is { IsOfProgram: false } violation)
+            if (run.Violation is { } violation && (!violation.IsOfProgram || one.Family.IsCitations))
                 return (violation, seed);
         }
 

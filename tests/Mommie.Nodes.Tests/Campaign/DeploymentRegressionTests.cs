@@ -135,7 +135,7 @@ public sealed class DeploymentRegressionTests
             """,
             [$"[Principals] z : TRUSTED; {example.Deployment}"],
             FSharpList<Deployments.RoleSize>.Empty,
-            true
+            Deployments.Family.Publishers
         );
 
     private sealed record Example(

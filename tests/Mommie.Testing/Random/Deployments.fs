@@ -15,6 +15,16 @@ type RoleSize =
         IsOpen: bool
     }
 
+/// Where the program of a `Case` comes from.
+[<RequireQualifiedAccess>]
+type Family =
+    /// `Programs`: any construct, but few of the statements that a PUBLISH allows
+    | General
+    /// `Publishers`: runs publish every statement that a PUBLISH allows
+    | Publishers
+    /// `Citations`: long runs, and ASSERTs that only a deployment can break
+    | Citations
+
 /// A program without its MODEL and properties, and deployments for it.
 type Case =
     {
@@ -23,20 +33,22 @@ type Case =
         Program: string
         Deployments: string list
         Roles: RoleSize list
-        /// whether runs publish every statement that a PUBLISH allows
-        PublishesEverything: bool
+        Family: Family
     }
 
 /// The principals with their most specific roles. Like the MODEL's, they include `a_1` and `b_1`.
-let private principals (choices: Choices) (program: Program) : (string * string) list =
+let private principals (choices: Choices) (family: Family) (program: Program) : (string * string) list =
     let hasChief = program.Roles |> List.exists _.Parent.IsSome
 
     [
         "a_1", (if hasChief then "Chief" else "Alpha")
-        for i in 2 .. 2 + choices.Below 2 do
+        // MATRIX(A, 1) needs four.
+        for i in 2 .. 2 + choices.Below 2 * (if family.IsCitations then 2 else 1) do
             $"a_{i}", "Alpha"
         for i in 1 .. 1 + choices.Below 2 do
             $"b_{i}", "Beta"
+        if family.IsCitations then
+            yield! [ "g_1", "Gamma"; "g_2", "Gamma"; "d_1", "Delta"; "o_1", "Omega" ]
     ]
 
 /// The MODEL's constants as literals.
@@ -105,32 +117,43 @@ let private sections (choices: Choices) (program: Program) (hasNotary: bool) : (
 
 let private deployment
     (choices: Choices)
+    (family: Family)
     (program: Program)
     (named: (string * string) list)
     (values: string list)
     : string =
-    let hasNotary = choices.Chance 10
+    let parties =
+        if family.IsCitations then Reliance.parties
+        elif choices.Chance 10 then [ "z" ]
+        else []
 
     [
         "Principals",
         [
             for name, role in named |> List.sortBy (fun _ -> choices.Below 3) -> $"{name} : {role};"
         ]
-        @ (if hasNotary then [ "z : TRUSTED;" ] else [])
+        @ [ for party in parties -> $"{party} : TRUSTED;" ]
         "Constants", values
         "Timeouts", [ for d in program.Durations -> $"{d} = 10s;" ]
-        yield! sections choices program hasNotary
+        if family.IsCitations then
+            yield! Reliance.sections choices
+        else
+            yield! sections choices program (not parties.IsEmpty)
     ]
     |> List.filter (snd >> List.isEmpty >> not)
     |> List.map (fun (name, lines) -> $"""[{name}] {String.concat " " lines}""")
     |> String.concat "\n"
 
-let private caseOf (seed: int) (count: int) (publishesEverything: bool) (program: Program) : Case =
+let private caseOf (seed: int) (count: int) (family: Family) (program: Program) : Case =
     let choices = Choices seed
-    let named = principals choices program
+    let named = principals choices family program
     let values = constants program
 
-    let isOpen = [ for r in program.Roles -> r.Name, choices.Chance 30 ] |> Map.ofList
+    let isOpen =
+        [
+            for r in program.Roles -> r.Name, not family.IsCitations && choices.Chance 30
+        ]
+        |> Map.ofList
 
     let roles =
         [
@@ -169,26 +192,24 @@ let private caseOf (seed: int) (count: int) (publishesEverything: bool) (program
                         $"ASSUME COUNT({role.Set}) == {role.Named};"
             ]
             |> String.concat "\n"
-        Deployments = List.init count (fun _ -> deployment choices program named values)
+        Deployments = List.init count (fun _ -> deployment choices family program named values)
         Roles = roles
-        PublishesEverything = publishesEverything
+        Family = family
     }
 
-/// The seed's program with `count` deployments, unless it is ill-typed. Even seeds take it from `Publishers`.
+/// The seed's program with `count` deployments, unless it is ill-typed.
 let generate (seed: int) (count: int) : Case option =
-    let publishesEverything = seed % 2 = 0
-
-    let text =
-        if publishesEverything then
-            Publishers.generate seed
-        else
-            Programs.generate seed
+    let family, text =
+        match seed % 3 with
+        | 0 -> Family.Citations, Citations.generate seed
+        | 1 -> Family.General, Programs.generate seed
+        | _ -> Family.Publishers, Publishers.generate seed
 
     // A range of millions takes a second to build, and the attacks evaluate it thousands of times.
     Some text
     |> Option.filter (fun program -> not (program.Contains "2000000"))
     |> Option.bind (Programs.typed >> Result.toOption)
-    |> Option.map (caseOf seed count publishesEverything)
+    |> Option.map (caseOf seed count family)
 
 /// The sizes of the roles by set name, with this many unnamed members where ASSUME allows them. Those of Alpha are Chiefs too
 /// if `addsChiefs`.

@@ -15,8 +15,6 @@ internal readonly record struct Taken(WireStatement? Accepted, bool IsNew);
 /// </summary>
 internal sealed class Relaying(Roster roster, Principal me, HostLimits limits)
 {
-    private const int Remembered = 1 << 16;
-
     private readonly Contents kept = new(limits.ContentBytes);
     private readonly HashSet<string> accepted = [];
 
@@ -111,7 +109,7 @@ internal sealed class Relaying(Roster roster, Principal me, HostLimits limits)
     private void Tell(WireStatement statement, byte[]? keep)
     {
         var name = roster.NameOf(statement);
-        if (accepted.Count == Remembered)
+        if (accepted.Count == limits.CacheEntries)
         {
             accepted.Clear();
         }

@@ -14,9 +14,6 @@ namespace Mommie.Runtime.Modules.Tokens.Attesting;
 /// </remarks>
 public sealed class Attestations
 {
-    // An attester that says too much pushes out what it said itself.
-    private const int RememberedOfEach = 1 << 16;
-
     private readonly NotaryParts parts;
     private readonly Dictionary<string, HashSet<int>> attesters = [];
     private readonly Queue<string>[] order;
@@ -211,7 +208,7 @@ public sealed class Attestations
         }
 
         order[attester].Enqueue(name);
-        if (order[attester].Count > RememberedOfEach)
+        if (order[attester].Count > parts.CacheEntries)
         {
             var oldest = order[attester].Dequeue();
             if (attesters.TryGetValue(oldest, out var others) && others.Remove(attester) && others.Count == 0)

@@ -47,7 +47,7 @@ internal sealed class RootCheck(NotaryParts parts)
             return false;
         }
 
-        if (good.Count == Remembered)
+        if (good.Count == Math.Min(Remembered, parts.CacheEntries))
         {
             good.Clear();
         }

@@ -1,0 +1,36 @@
+using Mommie.Runtime.Hosting;
+
+namespace Mommie.Simulation;
+
+/// <summary>
+/// The limits of a run's nodes. Runs are far too short to fill a real cache or queue, so the seed makes them tiny. Quotas keep
+/// their size: the theorem assumes that they suffice.
+/// </summary>
+internal static class ShrunkLimits
+{
+    /// <summary>The limits of a rehearsal.</summary>
+    internal static HostLimits None { get; } = new() { HashesShortFields = true };
+
+    /// <summary>Draws the limits of one run.</summary>
+    /// <param name="random">The run's PRNG for limits.</param>
+    /// <param name="shrinksQueues">Whether queues shrink too, which costs a run steps that the program would get.</param>
+    internal static HostLimits Draw(Dice random, bool shrinksQueues)
+    {
+        var caches = None with
+        {
+            CacheEntries = 1 << random.Next(4),
+            KeptBytes = Bytes(random),
+            ContentBytes = Bytes(random),
+        };
+        return shrinksQueues
+            ? caches with
+            {
+                ConnectionBytes = Bytes(random),
+                GiveUpTime = random.Between(TimeSpan.FromMilliseconds(100), caches.GiveUpTime),
+            }
+            : caches;
+    }
+
+    // From less than one message to a few dozen.
+    private static int Bytes(Dice random) => 16 << (2 * random.Next(5));
+}
