@@ -72,7 +72,7 @@ internal static class Preparation
     /// <summary>The plan that nodes read, with its deployment hash.</summary>
     internal static Plan HashedPlan(ResolvedPlan resolved, Dictionary<string, string> addresses)
     {
-        var plan = PlanOf(resolved, addresses);
+        var plan = TrustTable.Attach(PlanOf(resolved, addresses), [.. resolved.Trust.Select(TrustOf)]);
         return plan with { DeploymentHash = PlanText.HashOf(plan) };
     }
 
@@ -184,6 +184,15 @@ internal static class Preparation
 
     private static Computation ExpressionOf(PlannedExpression e) =>
         new(e.Operation, e.Name, e.Arguments.Count == 0 ? null : [.. e.Arguments.Select(ExpressionOf)]);
+
+    private static PlanTrust TrustOf(PlannedTrust entry) =>
+        new(
+            Enum.Parse<TrustPurpose>(entry.Purpose),
+            entry.IsNonRepudiation,
+            entry.Line,
+            entry.Mechanism < 0 ? null : entry.Mechanism,
+            Enum.Parse<TrustDirection>(entry.Direction)
+        );
 
     private static PlanLine LineOf(PlannedLine line) =>
         new(line.Record, line.From, line.To, line.Anyone, [.. line.Mechanisms.Select(MechanismOf)], line.Text);

@@ -1,50 +1,144 @@
+using System.Security.Cryptography;
 using Mommie.Runtime.Hosting.Connections;
+using Mommie.Runtime.Modules.Tokens.Attesting;
 
-namespace Mommie.Runtime.Hosting.Nodes;
+namespace Mommie.Runtime.Hosting.Attesting;
+
+/// <summary>A message that waits for attestations.</summary>
+/// <param name="peer">Who sent it.</param>
+/// <param name="channel">Who an authenticated channel said that it came from; null if there was none.</param>
+/// <param name="content">The message.</param>
+/// <param name="shortfall">What it waits for.</param>
+internal sealed class UnattestedMessage(Peer peer, Principal? channel, byte[] content, Shortfall shortfall)
+{
+    public Peer Peer => peer;
+
+    public Principal? Channel => channel;
+
+    public byte[] Content => content;
+
+    public Shortfall Shortfall => shortfall;
+
+    /// <summary>Identifies a retransmission.</summary>
+    public string Digest { get; } = Convert.ToHexString(SHA256.HashData(content));
+
+    /// <summary>Stands for the receipts of its latest transmission.</summary>
+    public object Receipts { get; set; } = new();
+
+    /// <summary>When it last arrived.</summary>
+    public TimeSpan Seen { get; set; }
+
+    /// <summary>The names that too few have attested so far.</summary>
+    public HashSet<string> Awaited { get; } = [.. shortfall.Lacks.Select(lack => lack.Name)];
+}
 
 /// <summary>
-/// Messages that wait until enough others attest what they say. Whoever sends too many pushes out what it sent itself.
+/// Holds messages until they are attested, and pins their attestations meanwhile: a message may need more of them than the cache
+/// holds. None is acknowledged before it is accepted, so the sender retransmits whatever finds no room here.
 /// </summary>
-internal sealed class Unattested(HostLimits limits)
+internal sealed class Unattested(Attestations attestations, HostLimits limits)
 {
-    private readonly Dictionary<string, List<Waiting>> byName = [];
-    private readonly Dictionary<Principal, (Queue<(string Name, Waiting Message)> Order, long Size)> bySender = [];
+    private readonly Dictionary<string, List<(UnattestedMessage Message, List<int> Schemes)>> byName = [];
+    private readonly Dictionary<Principal, Sender> senders = [];
 
-    /// <summary>Lets a message wait for a statement.</summary>
-    /// <returns>Whether there is room for it.</returns>
-    public bool Add(string name, Peer peer, Principal? channel, ReadOnlySpan<byte> content)
+    /// <summary>Lets a message wait. If an earlier transmission of it does already, that one stays.</summary>
+    /// <returns>The message that waits; null if there is no room.</returns>
+    public UnattestedMessage? Add(UnattestedMessage message, TimeSpan now)
     {
-        if (content.Length > limits.ContentBytes)
+        var name = message.Peer.Principal;
+        var sender = senders.TryGetValue(name, out var known) ? known : senders[name] = new();
+        if (sender.Messages.TryGetValue(message.Digest, out var earlier))
         {
-            return false;
+            (earlier.Seen, earlier.Receipts) = (now, message.Receipts);
+            return earlier;
         }
 
-        var message = new Waiting(peer, channel, content.ToArray());
-        byName.TryAdd(name, []);
-        byName[name].Add(message);
-        var (order, size) = bySender.GetValueOrDefault(peer.Principal, (new(), 0));
-        order.Enqueue((name, message));
-        size += content.Length;
-        while (size > limits.ContentBytes)
+        // The oldest stays while it is retransmitted, whatever its size. Otherwise two large ones could evict each other for ever.
+        if (!HasRoom(sender, message) && now >= sender.NextSweep)
         {
-            var (oldest, dropped) = order.Dequeue();
-            size -= dropped.Content.Length;
-            if (byName.TryGetValue(oldest, out var others) && others.Remove(dropped) && others.Count == 0)
-            {
-                byName.Remove(oldest);
-            }
+            sender.NextSweep = now + limits.LongestPause;
+            sender.Messages.Values.Where(m => m.Seen < now - limits.SilenceTime).ToList().ForEach(Discard);
         }
 
-        bySender[peer.Principal] = (order, size);
-        return true;
+        if (!HasRoom(sender, message))
+        {
+            return null;
+        }
+
+        message.Seen = now;
+        sender.Messages.Add(message.Digest, message);
+        sender.Bytes += message.Content.Length;
+        foreach (var lacks in message.Shortfall.Lacks.GroupBy(lack => lack.Name, lack => lack.Scheme))
+        {
+            byName.TryAdd(lacks.Key, []);
+            byName[lacks.Key].Add((message, [.. lacks]));
+        }
+
+        foreach (var pinned in message.Shortfall.Names)
+        {
+            attestations.Cache.Pin(pinned);
+        }
+
+        return message;
     }
 
-    /// <summary>Takes the messages that have waited for a statement.</summary>
-    public IReadOnlyList<Waiting> Take(string name) => byName.Remove(name, out var messages) ? messages : [];
+    /// <summary>A statement has another attestation.</summary>
+    /// <returns>The messages that wait for nothing else. Each stays pinned until <see cref="Unpin"/>.</returns>
+    public List<UnattestedMessage> TakeAttested(string name)
+    {
+        var attested = byName
+            .GetValueOrDefault(name, [])
+            .Where(waiter => waiter.Schemes.TrueForAll(scheme => attestations.IsSaid(scheme, name)))
+            .Select(waiter => waiter.Message)
+            .ToList();
+        attested.ForEach(message => StopAwaiting(message, name));
+        attested.RemoveAll(message => message.Awaited.Count > 0);
+        attested.ForEach(Remove);
+        return attested;
+    }
 
-    /// <summary>A message that waits.</summary>
-    /// <param name="Peer">Who sent it.</param>
-    /// <param name="Channel">Who an authenticated channel said that it came from; null where there was none.</param>
-    /// <param name="Content">The message.</param>
-    internal sealed record Waiting(Peer Peer, Principal? Channel, byte[] Content);
+    /// <summary>Releases the names of a message that was taken.</summary>
+    public void Unpin(IEnumerable<string> names)
+    {
+        foreach (var name in names)
+        {
+            attestations.Cache.Unpin(name);
+        }
+    }
+
+    private bool HasRoom(Sender sender, UnattestedMessage message) =>
+        sender.Messages.Count == 0 || sender.Bytes + message.Content.Length <= limits.ContentBytes;
+
+    private void StopAwaiting(UnattestedMessage message, string name)
+    {
+        message.Awaited.Remove(name);
+        byName[name].RemoveAll(waiter => waiter.Message == message);
+        if (byName[name].Count == 0)
+        {
+            byName.Remove(name);
+        }
+    }
+
+    private void Remove(UnattestedMessage message)
+    {
+        var sender = senders[message.Peer.Principal];
+        sender.Messages.Remove(message.Digest);
+        sender.Bytes -= message.Content.Length;
+    }
+
+    private void Discard(UnattestedMessage message)
+    {
+        message.Awaited.ToList().ForEach(name => StopAwaiting(message, name));
+        Remove(message);
+        Unpin(message.Shortfall.Names);
+    }
+
+    private sealed class Sender
+    {
+        public Dictionary<string, UnattestedMessage> Messages { get; } = [];
+
+        public long Bytes { get; set; }
+
+        public TimeSpan NextSweep { get; set; }
+    }
 }

@@ -1,15 +1,15 @@
-using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Hosting.Loops;
 
-namespace Mommie.Runtime.Hosting.Chunks;
+namespace Mommie.Runtime.Hosting.Connections;
 
 /// <summary>
-/// Delays the receipts of a message that waits for content, and those behind it on its link, since receipts are in order. Most
-/// waits are short, and a refusal would cause a needless retransmission.
+/// Delays the receipts of a message that waits for content or attestations, and those behind it on its link, since receipts are
+/// in order. Most waits are short, and a refusal would cause a needless retransmission.
 /// </summary>
 internal sealed class DelayedReceipts(ILoop loop, Action<Link, Refusal?> send)
 {
-    private static readonly TimeSpan MaxDelay = TimeSpan.FromMilliseconds(500);
+    /// <summary>How long a receipt waits before it refuses the statement.</summary>
+    public static readonly TimeSpan MaxDelay = TimeSpan.FromMilliseconds(500);
 
     private readonly Dictionary<Link, Queue<Receipt>> queues = [];
     private readonly Dictionary<object, (Link Link, List<Receipt> Receipts)> open = [];
@@ -17,8 +17,8 @@ internal sealed class DelayedReceipts(ILoop loop, Action<Link, Refusal?> send)
     /// <summary>Adds the receipt for the next statement of a link.</summary>
     /// <param name="link">The link.</param>
     /// <param name="refusal">The verdict so far.</param>
-    /// <param name="waiting">The statement's message, if that waits.</param>
-    public void Add(Link link, Refusal? refusal, WaitingMessage? waiting)
+    /// <param name="waiting">Stands for the statement's message, if that waits.</param>
+    public void Add(Link link, Refusal? refusal, object? waiting)
     {
         if (waiting is null && (queues.Count == 0 || !queues.ContainsKey(link)))
         {
@@ -28,11 +28,11 @@ internal sealed class DelayedReceipts(ILoop loop, Action<Link, Refusal?> send)
 
         var receipt = new Receipt { Refusal = refusal, IsOpen = waiting is not null };
         (queues.TryGetValue(link, out var queue) ? queue : queues[link] = new()).Enqueue(receipt);
-        if (waiting?.Key is { } key)
+        if (waiting is { } key)
         {
             if (open.TryAdd(key, (link, [])))
             {
-                loop.After(MaxDelay, () => Close(key, []));
+                loop.After(MaxDelay, () => Close(key, (_, _) => Refusal.NoRoom));
             }
 
             open[key].Receipts.Add(receipt);
@@ -42,18 +42,20 @@ internal sealed class DelayedReceipts(ILoop loop, Action<Link, Refusal?> send)
         Send(link, evenIfOpen: refusal == Refusal.NotWhole);
     }
 
-    /// <summary>A message waits no more.</summary>
-    /// <param name="message">The message.</param>
-    /// <param name="verdicts">What has become of its statements, as far as that is known.</param>
-    public void Close(WaitingMessage message, IReadOnlyList<Refusal?> verdicts) => Close(message.Key, verdicts);
+    /// <summary>Whether the receipts of a message still wait.</summary>
+    public bool IsOpen(object key) => open.ContainsKey(key);
 
-    private void Close(object key, IReadOnlyList<Refusal?> verdicts)
+    /// <summary>A message waits no more.</summary>
+    /// <param name="key">Stands for the message.</param>
+    /// <param name="verdictOf">What has become of a statement that was refused so far, by its place among how many.</param>
+    public void Close(object key, Func<int, int, Refusal?> verdictOf)
     {
         if (open.Remove(key, out var entry))
         {
             foreach (var (i, receipt) in entry.Receipts.Index())
             {
-                receipt.Refusal = i < verdicts.Count && receipt.Refusal is not null ? verdicts[i] : receipt.Refusal;
+                receipt.Refusal =
+                    receipt.Refusal is Refusal.NoRoom ? verdictOf(i, entry.Receipts.Count) : receipt.Refusal;
                 receipt.IsOpen = false;
             }
 

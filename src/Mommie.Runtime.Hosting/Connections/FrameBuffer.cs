@@ -24,7 +24,7 @@ internal enum FrameKind : byte
     /// <summary>A statement, sealed for several verifiers, of whom the receiver may have to serve some.</summary>
     Envelopes = 6,
 
-    /// <summary>The name of a statement that the sender has accepted, though its issuer did not send it.</summary>
+    /// <summary>Names a message that the sender has accepted, though its issuer did not send it.</summary>
     Accepted = 7,
 
     /// <summary>The name of a statement of the sender, and who can be asked for it.</summary>
@@ -47,6 +47,18 @@ internal enum FrameKind : byte
 
     /// <summary>For the receiver's extension. Not acknowledged.</summary>
     Report = 14,
+
+    /// <summary>The name of a statement that the sender is about to attest, and its ticket. Protocol 3 only, as are the next.</summary>
+    Ticket = 15,
+
+    /// <summary>A statement that the receiver has sent or cited, and for which the sender lacks attestations.</summary>
+    Missing = 16,
+
+    /// <summary>A ticket of the receiver, and the statement that it is to attest again.</summary>
+    Redemption = 17,
+
+    /// <summary>A sealed statement of the sender that the receiver is to attest again.</summary>
+    Reminder = 18,
 }
 
 /// <summary>
@@ -88,6 +100,15 @@ internal sealed class FrameBuffer : IBufferWriter<byte>
         return length;
     }
 
+    /// <summary>Writes a frame whose content has two parts.</summary>
+    public void Write(FrameKind kind, ReadOnlySpan<byte> head, ReadOnlySpan<byte> rest)
+    {
+        var start = Begin(kind);
+        this.Write(head);
+        this.Write(rest);
+        End(start);
+    }
+
     /// <summary>Inserts a frame before all others.</summary>
     public void Prepend(FrameKind kind, ReadOnlySpan<byte> content)
     {
@@ -119,7 +140,10 @@ internal sealed class FrameBuffer : IBufferWriter<byte>
     /// <summary>Whether a frame carries statements.</summary>
     public static bool IsMessage(FrameKind kind) =>
         kind is not (FrameKind.Acknowledgement or FrameKind.Alive or FrameKind.Watermark or FrameKind.Report)
-        && !IsAboutChunks(kind);
+        && !IsAboutChunks(kind)
+        && !IsAboutAttestations(kind);
+
+    public static bool IsAboutAttestations(FrameKind kind) => kind is >= FrameKind.Ticket and <= FrameKind.Reminder;
 
     public static bool IsAboutChunks(FrameKind kind) =>
         kind is FrameKind.Value or FrameKind.ChunkRequest or FrameKind.Chunk;

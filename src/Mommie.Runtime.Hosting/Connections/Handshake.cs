@@ -12,7 +12,11 @@ namespace Mommie.Runtime.Hosting.Connections;
 /// <param name="Incarnation">Which of its starts.</param>
 /// <param name="Channel">Whether an authenticated channel says who speaks.</param>
 /// <param name="Session">What protocol 2 has agreed; null if the peer only speaks protocol 1.</param>
-internal sealed record Peer(Principal Principal, Guid Incarnation, bool Channel, Session? Session = null);
+internal sealed record Peer(Principal Principal, Guid Incarnation, bool Channel, Session? Session = null)
+{
+    /// <summary>Whether it acknowledges relayed messages with their citations, and exchanges tickets for attestations.</summary>
+    public bool SpeaksProtocol3 { get; init; }
+}
 
 /// <summary>The other end cannot be talked to, for a reason.</summary>
 internal sealed class HandshakeException(string reason) : Exception(reason);
@@ -67,7 +71,10 @@ internal sealed class Handshake(
             await RecogniseAsync(transcript, receiver);
         }
 
-        var peer = new Peer(receiver, other.Incarnation, secured is not null);
+        var peer = new Peer(receiver, other.Incarnation, secured is not null)
+        {
+            SpeaksProtocol3 = other.SupportsProtocol3,
+        };
         return exchange is null ? peer : Agree(peer, exchange, offer!, answer, transcript, isConnecting: true);
     }
 
@@ -96,7 +103,10 @@ internal sealed class Handshake(
             await ProveAsync(transcript, sender);
         }
 
-        var peer = new Peer(sender, other.Incarnation, secured is not null);
+        var peer = new Peer(sender, other.Incarnation, secured is not null)
+        {
+            SpeaksProtocol3 = other.SupportsProtocol3,
+        };
         return exchange is null ? peer : Agree(peer, exchange, offer!, received, transcript, isConnecting: false);
     }
 

@@ -40,10 +40,17 @@ internal sealed record Hello(
     /// </summary>
     public bool SupportsProtocol2 => Nonce.Version == Protocol2Uuid;
 
-    /// <summary>A fresh nonce that signals support for protocol 2.</summary>
+    /// <summary>Whether the sender supports protocol 3, which the first bytes of its nonce signal in the same way.</summary>
+    public bool SupportsProtocol3 =>
+        SupportsProtocol2 && Nonce.ToByteArray(bigEndian: true).StartsWith(Protocol3Prefix);
+
+    private static ReadOnlySpan<byte> Protocol3Prefix => "MOM3"u8;
+
+    /// <summary>A fresh nonce that signals support for protocols 2 and 3.</summary>
     public static Guid NewNonce()
     {
         var bytes = RandomNumberGenerator.GetBytes(16);
+        Protocol3Prefix.CopyTo(bytes);
         bytes[6] = (byte)((Protocol2Uuid << 4) | (bytes[6] & 0x0F));
         return new(bytes, bigEndian: true);
     }

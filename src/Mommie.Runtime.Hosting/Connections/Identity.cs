@@ -26,10 +26,11 @@ internal sealed class Identity
     /// <summary>Differs after each start without a log.</summary>
     public Guid Incarnation { get; }
 
-    /// <summary>Whether two principals talk: by keys or over a channel. By the word of others they do not need to.</summary>
+    /// <summary>Whether two principals talk: by keys or over a channel. An attested line has no key but a connection key.</summary>
     public static bool Speaks(Plan plan, Principal one, Principal other) =>
         plan.Authentication.Any(l =>
-            l.Mechanisms.Any(m => m.Keys != PlanKeys.Attested) && Joins(l.From, l.To, one, other)
+            (l.Mechanisms.Any(m => m.Keys != PlanKeys.Attested) || plan.Trust?.Any(t => t.Mechanism is null) == true)
+            && Joins(l.From, l.To, one, other)
         ) || plan.Channels.Any(c => Joins(c.From, c.To, one, other));
 
     /// <summary>Whether the deployment lets the node talk with a principal at all.</summary>

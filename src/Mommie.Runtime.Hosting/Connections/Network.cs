@@ -37,6 +37,9 @@ internal sealed class Network(NodeSetup setup, EventLoop loop, Trunks? trunks, H
             .Select(p => new Principal(p.Name))
             .Where(identity.Knows);
 
+    private bool NeedsProtocol3 =>
+        setup.Notary.Attestations is not null || setup.Plan.Dissemination?.Any(line => line.Stages.Count > 0) == true;
+
     /// <inheritdoc/>
     public bool Authenticates(Principal other) => identity.Authenticates(other);
 
@@ -204,6 +207,11 @@ internal sealed class Network(NodeSetup setup, EventLoop loop, Trunks? trunks, H
         {
             owner.Stop(rollback);
             return;
+        }
+
+        if (peer is { Session: not null, SpeaksProtocol3: false } && NeedsProtocol3)
+        {
+            ConnectionLog.OlderAcknowledgements(logger, setup.Self, peer.Principal);
         }
 
         var connection = new Connection(loop, peer, stream, setup.Limits)

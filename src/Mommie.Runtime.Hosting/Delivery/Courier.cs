@@ -92,6 +92,16 @@ internal sealed class Courier
     /// <summary>Whether some verifier is so far behind that the application has to wait.</summary>
     public bool IsCongested => links.Exists(c => c.Outbox.IsCongested);
 
+    /// <summary>The queue of a principal; null for the node itself, and for one that it has no line with.</summary>
+    public Outbox? OutboxOf(Principal principal) => roster.OutboxOf(principal);
+
+    /// <summary>Whether the node has yet to deliver a statement, as its own or as a citation.</summary>
+    public bool IsDelivering(WireStatement statement) => journal.Has(statement) || evidence.IsCited(statement);
+
+    /// <summary>Whether a statement of this node is cited, and has yet to reach someone.</summary>
+    public bool IsCitedAndPending(WireStatement statement) =>
+        evidence.IsCited(statement) && journal.IsPending(statement);
+
     /// <summary>Publishes a statement of the program.</summary>
     public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing) =>
         Publish(statement, citing, isCounted: true);
@@ -250,7 +260,7 @@ internal sealed class Courier
 
         if (kind == FrameKind.Accepted)
         {
-            journal.Staging?.Accepted(OutboxOf(link), name);
+            journal.Staging?.Accepted(OutboxOf(link), name, trustsStatementNames: !link.Peer.SpeaksProtocol3);
         }
         else if (!relaying.Answer(link, name))
         {

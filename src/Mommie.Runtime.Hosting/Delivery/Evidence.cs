@@ -13,6 +13,9 @@ internal sealed class Evidence(INotary notary)
     private readonly Dictionary<WireStatement, int> citations = [];
     private readonly HashSet<WireStatement> retired = [];
 
+    /// <summary>Whether some publication needs the evidence for a statement.</summary>
+    public bool IsCited(WireStatement statement) => citations.ContainsKey(statement);
+
     /// <summary>A publication needs the evidence.</summary>
     public void Cite(IReadOnlyList<WireStatement> statements)
     {

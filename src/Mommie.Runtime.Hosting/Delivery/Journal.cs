@@ -54,6 +54,12 @@ internal sealed class Journal
     /// <summary>The statements of the publications that are remembered.</summary>
     public IEnumerable<WireStatement> Statements => live.Keys;
 
+    /// <summary>Whether a statement is among <see cref="Statements"/>.</summary>
+    public bool Has(WireStatement statement) => live.ContainsKey(statement);
+
+    /// <summary>Whether someone has yet to acknowledge a statement.</summary>
+    public bool IsPending(WireStatement statement) => live.GetValueOrDefault(statement)?.Owed > 0;
+
     /// <summary>Owes a statement to each of its verifiers but the node itself, and to those who are to attest it.</summary>
     /// <returns>Whether anybody has to get it.</returns>
     public bool Publish(
@@ -68,6 +74,11 @@ internal sealed class Journal
         number += isCounted ? 1 : 0;
         if (live.TryGetValue(statement, out var earlier))
         {
+            if (!isCounted)
+            {
+                return SendAgain(earlier, now);
+            }
+
             if (!earlier.HasEnded && citing.All(earlier.Citing.Contains))
             {
                 earlier.Unwatched++;
@@ -96,8 +107,13 @@ internal sealed class Journal
                 outbox.WasSkipped = true;
                 Settle(publication);
             }
-            // Who has accepted it in a stage would seem to have the new evidence, too.
-            else if (earlier is not null || outbox.GivenUp is not null || Staging?.Takes(publication, outbox) != true)
+            // A verifier that predates protocol 3 would acknowledge the earlier publication instead. An attestation needs its ticket.
+            else if (
+                earlier is not null
+                || !isCounted
+                || outbox.GivenUp is not null
+                || Staging?.Takes(publication, outbox) != true
+            )
             {
                 outbox.Add(publication, now);
             }
@@ -113,6 +129,7 @@ internal sealed class Journal
         if (
             --publication.Owed > 0
             || !publication.IsLive
+            || publication.IsRepetition
             || Array.Exists(publication.Verifiers, static v => v.MayRestart)
         )
         {
@@ -218,7 +235,9 @@ internal sealed class Journal
         foreach (var outbox in outboxes.Values)
         {
             outbox.Save(writer);
-            var owed = outbox.All.Concat(Staging?.PendingFor(outbox) ?? []).Where(outbox.IsPromised);
+            var owed = outbox
+                .All.Concat(Staging?.PendingFor(outbox) ?? [])
+                .Where(p => outbox.IsPromised(p) && !p.IsRepetition);
             writer.List([.. owed.Select(p => places[p]).Distinct().Order()], (int place) => writer.Number(place));
         }
 
@@ -301,6 +320,18 @@ internal sealed class Journal
                 (publication.Unwatched, publication.HasEnded) = (0, hasEnded);
             }
         }
+    }
+
+    // The original keeps its place in the queues, or each request would put it further back.
+    private static bool SendAgain(Publication attestation, TimeSpan now)
+    {
+        var connected = Array.FindAll(attestation.Verifiers, outbox => outbox.Link is not null);
+        var repetition = new Publication(attestation.Statement, [], connected, attestation.Number, now)
+        {
+            IsRepetition = true,
+        };
+        Array.ForEach(connected, outbox => outbox.Add(repetition, now));
+        return connected.Length > 0;
     }
 
     // Queues drop it when they next come to it.

@@ -412,6 +412,11 @@ internal sealed class Outbox(
     private void SendAlone(Publication publication, bool isWhole, Action<Outbox, int> tooLong)
     {
         var output = Link!.Output;
+        if (notary.Attestations?.TicketFor(publication.Statement) is var (name, ticket) && Link.Peer.SpeaksProtocol3)
+        {
+            output.Write(FrameKind.Ticket, ticket, Convert.FromHexString(name));
+        }
+
         var start = output.Begin(FrameKind.Statement);
         notary.Seal(publication.Statement, publication.Citing, verifier, output);
         var length = output.End(start);

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Mommie.Runtime.Hosting.Attesting;
 using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Hosting.Delivery;
@@ -20,6 +21,7 @@ namespace Mommie.Runtime.Hosting.Nodes;
 /// <param name="courier">What brings answers to others.</param>
 /// <param name="counters">What is counted.</param>
 /// <param name="chunks">Defers statements whose content is missing; null if the deployment chunks nothing.</param>
+/// <param name="attesting">Defers messages that lack attestations; null if the deployment relies on no party.</param>
 internal sealed class Inbox(
     NodeSetup setup,
     ILoop loop,
@@ -28,7 +30,8 @@ internal sealed class Inbox(
     DurableCore? durable,
     Courier courier,
     HostCounters counters,
-    ChunkHost? chunks
+    ChunkHost? chunks,
+    AttestationHost? attesting
 )
 {
     private readonly LogLimiter refusals = new();
@@ -36,7 +39,6 @@ internal sealed class Inbox(
 
     // Each statement that the last message was about, what became of it, and why it was refused.
     private readonly List<(WireStatement Statement, Intake Intake, Refusal? Refusal)> answers = [];
-    private readonly Unattested unattested = new(setup.Limits);
     private DelayedReceipts? delayed;
 
     // Which statements of the last message lack their content; null if it had no Merkle root.
@@ -52,10 +54,16 @@ internal sealed class Inbox(
     public void Take(Link link, Principal? channel, ReadOnlySpan<byte> content, int count)
     {
         counters.Received += count;
-        var rest = Open(link.Peer, channel, content);
+        var refusal = Open(link.Peer, channel, content);
+        var waiting = attesting?.Waiting?.Receipts ?? admission?.Waiting?.Key;
         for (var i = 0; i < count; i++)
         {
-            Receipts.Add(link, i < answers.Count ? answers[i].Refusal : rest, admission?.Waiting);
+            Receipts.Add(link, VerdictOf(i, count, refusal), waiting);
+        }
+
+        if (attesting?.Waiting is { } unattested)
+        {
+            attesting.AskLater(link, unattested);
         }
 
         loop.Ready(node);
@@ -89,44 +97,18 @@ internal sealed class Inbox(
         return null;
     }
 
-    /// <summary>Takes the messages whose content has become ready.</summary>
+    /// <summary>Takes the messages whose content or attestations have arrived, and publishes what the node attests.</summary>
     public void Resume()
     {
         while (chunks?.TakeReady() is { } message)
         {
-            Open(message.Peer, message.Channel, message.Bytes);
-            Receipts.Close(message, answers.ConvertAll(answer => answer.Refusal));
+            OpenAgain(message.Peer, message.Channel, message.Bytes, message.Key);
         }
 
+        attesting?.Turn(message => OpenAgain(message.Peer, message.Channel, message.Content, message.Receipts));
         admission = null;
         opened.Clear();
         answers.Clear();
-    }
-
-    /// <summary>Says what the node has to attest, and takes what has waited for others to attest it.</summary>
-    public void Attest()
-    {
-        if (setup.Notary.Attestations is not { } attestations)
-        {
-            return;
-        }
-
-        foreach (var name in attestations.TakeComplete())
-        {
-            OpenAttested(name);
-        }
-
-        foreach (var attestation in attestations.TakeOwed())
-        {
-            if (durable is null)
-            {
-                courier.Attest(attestation);
-            }
-            else
-            {
-                durable.Attest(attestation);
-            }
-        }
     }
 
     /// <summary>Takes again what the node had taken before it ended.</summary>
@@ -161,29 +143,23 @@ internal sealed class Inbox(
 
     private Action ReceiptOf(Link link, Refusal? refusal) => () => courier.Receipt(link, refusal);
 
-    // Without a log the message was acknowledged when it began to wait: where it finds no room now, nobody sends it again.
-    private void OpenAttested(string name)
+    // True if the message is acknowledged by this, and so will not come again.
+    private bool OpenAgain(Peer peer, Principal? channel, byte[] content, object receipts)
     {
-        var isLeft = false;
-        foreach (var (peer, channel, content) in unattested.Take(name))
-        {
-            Open(peer, channel, content);
-            var lacksRoom = answers.Exists(a => a.Refusal == Refusal.NoRoom);
-            isLeft |= lacksRoom && durable is null && unattested.Add(name, peer, channel, content);
-        }
-
-        if (isLeft)
-        {
-            loop.After(
-                setup.Limits.LongestPause,
-                () =>
-                {
-                    OpenAttested(name);
-                    loop.Ready(node);
-                }
-            );
-        }
+        var (refusal, isInTime) = (Open(peer, channel, content), Receipts.IsOpen(receipts));
+        Receipts.Close(receipts, (index, count) => VerdictOf(index, count, refusal));
+        return isInTime && refusal is null && answers.TrueForAll(answer => answer.Refusal is null);
     }
+
+    // A statement that the node only attests has no answer. The others' places in the batch are unknown then, so none is
+    // acknowledged while one has to come again.
+    private Refusal? VerdictOf(int index, int count, Refusal? ofMessage) =>
+        ofMessage
+        ?? (
+            answers.Count == count ? answers[index].Refusal
+            : answers.Exists(answer => answer.Refusal == Refusal.NoRoom) ? Refusal.NoRoom
+            : null
+        );
 
     private Refusal? Open(Peer peer, Principal? channel, ReadOnlySpan<byte> content)
     {
@@ -192,28 +168,22 @@ internal sealed class Inbox(
             opened.Clear();
             answers.Clear();
             admission = null;
-            var attested = setup.Notary.Attestations?.Owed;
-            var refusal = setup.Notary.Open(content, channel, opened);
-            admission = refusal is null ? chunks?.Admit(peer, channel, content, opened) : null;
-            var isNoted = setup.Notary.Attestations?.Owed > attested;
+            var (refusal, isNoted) =
+                attesting?.Open(peer, channel, content, opened) ?? (setup.Notary.Open(content, channel, opened), false);
+            if (refusal is { } reason)
+            {
+                // Neither a wait nor a full quota is a verdict on the statement, so the sender has to retransmit it.
+                return attesting?.Waiting is not null ? Refusal.NoRoom
+                    : reason == Opener.EvidenceQuotaFull
+                        ? Refuse(peer, Refusal.NoRoom, reason, ++counters.RefusedForRoom)
+                    : Refuse(peer, Refusal.Invalid, reason, ++counters.RefusedByNotary);
+            }
+
+            admission = chunks?.Admit(peer, channel, content, opened);
             if (isNoted)
             {
                 // Whoever said it counts on being attested, also where this node has no other use for it.
                 Log(channel, content);
-            }
-
-            if (refusal is { } reason)
-            {
-                if (setup.Notary.Attestations?.Awaited is { } name && unattested.Add(name, peer, channel, content))
-                {
-                    // What is only in memory has to come again, where the node may start again without it.
-                    return durable is null ? null : Refusal.NoRoom;
-                }
-
-                // A full buffer is no verdict on the statement, so the sender has to retransmit it.
-                return reason == Opener.EvidenceQuotaFull || setup.Notary.Attestations?.Awaited is not null
-                    ? Refuse(peer, Refusal.NoRoom, reason, ++counters.RefusedForRoom)
-                    : Refuse(peer, Refusal.Invalid, reason, ++counters.RefusedByNotary);
             }
 
             Deliver(peer, channel, content, isNoted);

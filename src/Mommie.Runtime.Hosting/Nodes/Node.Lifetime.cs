@@ -8,6 +8,7 @@ using Mommie.Runtime.Hosting.Delivery.Stages;
 using Mommie.Runtime.Hosting.Durability;
 using Mommie.Runtime.Hosting.Loops;
 using Mommie.Runtime.Hosting.Observing;
+using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Nodes;
 
@@ -38,9 +39,16 @@ internal sealed partial class Node
             HostLog.Unproved(setup.Logger, setup.Plan.Deployment, setup.Plan.Verdict, Me);
         }
 
+        if (TrustTable.HasOutdatedProof(setup.Plan))
+        {
+            ConnectionLog.OutdatedProof(setup.Logger, setup.Plan.Deployment, Me);
+        }
+
         if (setup.Directory is { } directory)
         {
-            Guard.Arm(directory.Watermarks.ReadOrCreateKey(), hasLog: durable is not null);
+            var secret = directory.Watermarks.ReadOrCreateKey();
+            Guard.Arm(secret, hasLog: durable is not null);
+            setup.Notary.Attestations?.TicketKey = new(secret);
         }
 
         network.Open();

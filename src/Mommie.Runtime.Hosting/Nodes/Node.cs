@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using Microsoft.Extensions.Logging;
+using Mommie.Runtime.Hosting.Attesting;
 using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Hosting.Connections.Sharing;
@@ -31,6 +32,7 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
     private readonly Inbox inbox;
     private readonly CutLog cuts;
     private readonly ChunkHost? chunks;
+    private readonly AttestationHost? attesting;
     private readonly ExtensionHost? extension;
     private TimeSpan alarm = TimeSpan.MaxValue;
     private bool isWriteTimed;
@@ -74,7 +76,8 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
         courier = new(setup, loop, this, core, Counters);
         durable?.Courier = courier;
         chunks = setup.Content is null ? null : new(setup, loop, this, core, durable, courier);
-        inbox = new(setup, loop, this, core, durable, courier, Counters, chunks);
+        attesting = setup.Notary.Attestations is null ? null : new(setup, loop, this, durable, courier);
+        inbox = new(setup, loop, this, core, durable, courier, Counters, chunks, attesting);
         network = connect(Counters, this);
         if (setup.Extension is { } library)
         {
@@ -159,7 +162,6 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
             var released = outputs.Count;
             durable?.Told(AwaitsConfirmation ? 0 : released);
             inbox.Resume();
-            inbox.Attest();
             core.Advance(loop.Now);
             if (core.Run())
             {
@@ -198,7 +200,16 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
     }
 
     /// <inheritdoc/>
-    public void Retire(WireStatement statement) => courier.Retire(statement);
+    public void Retire(WireStatement statement)
+    {
+        // The receivers of the citation would otherwise have to ask for its attestation first.
+        if (attesting is not null && courier.IsCitedAndPending(statement))
+        {
+            attesting.Reattesting.Remind(statement);
+        }
+
+        courier.Retire(statement);
+    }
 
     void INodeHost.ChangePromise(WireStatement statement, PromiseChange change) =>
         courier.ChangePromise(statement, change);

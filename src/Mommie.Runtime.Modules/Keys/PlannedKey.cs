@@ -50,6 +50,13 @@ internal sealed record PlannedKey(string Name, Mechanism Mechanism, IReadOnlyLis
             Add(keys, line, all);
         }
 
+        foreach (var (one, other) in plan.Trust is null ? [] : new HandshakeRules(plan).ConnectionKeys())
+        {
+            var (use, ends) = (PlanTrust.ConnectionKey, new[] { all[one], all[other] });
+            var name = OfPair(use.Name, ends[0], ends[1]);
+            keys.TryAdd(name, new(name, Mechanism.Of(use)!, ends));
+        }
+
         return keys;
     }
 

@@ -80,6 +80,11 @@ public sealed record Plan
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyDictionary<string, long>? Limits { get; init; }
 
+    /// <summary>Which lines nodes trust for what. Null: as <see cref="TrustTable.Implied"/> says.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<PlanTrust>? Trust { get; init; }
+
     /// <summary>Null until the first <c>mommie keys --update</c>.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

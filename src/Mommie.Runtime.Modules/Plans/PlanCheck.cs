@@ -45,6 +45,11 @@ public static class PlanCheck
             return $"it chunks {chunked.Type} with {chunked.Hash}, and this version can only with SHA-256";
         }
 
+        if (plan.Trust?.All(entry => entry.Fits(plan)) == false)
+        {
+            return "its trust table names a line or a mechanism that it does not have";
+        }
+
         var unknown = plan
             .Roles.SelectMany(r => r.Members)
             .Concat(plan.Channels.SelectMany(c => c.From.Concat(c.To)))

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Mommie.Runtime.Modules.Plans;
 
 /// <summary>Marks a plan that <c>mommie keys --update</c> has changed since its keys were generated.</summary>
@@ -15,8 +17,11 @@ internal sealed record PlanSettings(
     IReadOnlyDictionary<string, long>? Limits
 )
 {
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<PlanTrust>? Trust { get; init; }
+
     public static PlanSettings Of(Plan plan) =>
-        new(plan.Verdict, plan.Timeouts, plan.Dissemination, plan.Batching, plan.Limits);
+        new(plan.Verdict, plan.Timeouts, plan.Dissemination, plan.Batching, plan.Limits) { Trust = plan.Trust };
 
     public Plan ApplyTo(Plan plan) =>
         plan with
@@ -26,5 +31,6 @@ internal sealed record PlanSettings(
             Dissemination = Dissemination,
             Batching = Batching,
             Limits = Limits,
+            Trust = Trust,
         };
 }

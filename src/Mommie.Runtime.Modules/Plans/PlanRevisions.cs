@@ -40,6 +40,7 @@ internal static class PlanRevisions
         var revised = PlanSettings.Of(proposed).ApplyTo(current) with
         {
             Principals = proposed.Principals,
+            Trust = TrustTable.Revise(current, proposed),
             Revision = revision,
         };
         return revised with { Revision = revision with { Checksum = ChecksumOf(revised) } };
@@ -75,6 +76,7 @@ internal static class PlanRevisions
             Dissemination = Routes(plan.Dissemination ?? []),
             Batching = plan.Batching?.Select(line => line with { Count = 0, Delay = null }).ToList(),
             Limits = null,
+            Trust = null,
             Revision = null,
         };
         return JsonOf(rest).EnumerateObject().ToDictionary(property => property.Name, property => property.Value);

@@ -111,7 +111,12 @@ public static class PlanText
 /// <summary>How System.Text.Json reads and writes plans; generated, so that no reflection is needed.</summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
-    Converters = [typeof(EnumNameConverter<PlanKeys>), typeof(EnumNameConverter<PlanStageKind>)],
+    Converters = [
+        typeof(EnumNameConverter<PlanKeys>),
+        typeof(EnumNameConverter<PlanStageKind>),
+        typeof(EnumNameConverter<TrustPurpose>),
+        typeof(EnumNameConverter<TrustDirection>),
+    ],
     AllowDuplicateProperties = false,
     RespectNullableAnnotations = true,
     RespectRequiredConstructorParameters = true,

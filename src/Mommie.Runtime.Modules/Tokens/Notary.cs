@@ -143,7 +143,11 @@ public sealed class Notary : INotary, IEvidenceHolder, IDisposable
     }
 
     /// <inheritdoc/>
-    public void Forget(WireStatement statement) => parts.Store.Forget(statement);
+    public void Forget(WireStatement statement)
+    {
+        parts.Store.Forget(statement);
+        parts.Attestations?.Forget(statement);
+    }
 
     bool IEvidenceHolder.Restore(HeldEvidence evidence)
     {
@@ -159,7 +163,7 @@ public sealed class Notary : INotary, IEvidenceHolder, IDisposable
                 return false;
             }
 
-            parts.Store.Keep(evidence.Payer, evidence.Statement, token);
+            parts.Keep(evidence.Payer, evidence.Statement, token);
         }
 
         return true;

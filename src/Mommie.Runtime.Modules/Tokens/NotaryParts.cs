@@ -76,6 +76,17 @@ internal sealed class NotaryParts : IDisposable
         return Codec.Read(text.Written);
     }
 
+    /// <inheritdoc cref="EvidenceStore.Keep"/>
+    public bool Keep(int payer, WireStatement statement, Token token)
+    {
+        if (Lines.Schemes[token.Scheme].IsAttested)
+        {
+            Attestations!.Hold(statement);
+        }
+
+        return Store.Keep(payer, statement, token);
+    }
+
     /// <summary>The scheme by which one principal proves to another who it is.</summary>
     /// <param name="sender">Who proves it.</param>
     /// <param name="receiver">To whom.</param>

@@ -1,3 +1,4 @@
+using Mommie.Runtime.Modules.Tokens.Attesting;
 using Mommie.Runtime.Modules.Tokens.Batches;
 using Mommie.Runtime.Modules.Tokens.Lines;
 using Mommie.Runtime.Modules.Tokens.Mechanisms;
@@ -18,6 +19,9 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
     private readonly List<Opened> opened = [];
     private readonly List<int> verified = [];
     private readonly List<int> covered = [];
+    private readonly List<int> evidential = [];
+    private readonly List<Lack> lacks = [];
+    private readonly HashSet<string> attested = [];
     private readonly Sha256 hash = new();
     private readonly RootCheck tokens = new(parts);
 
@@ -30,16 +34,16 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
     {
         opened.Clear();
         covered.Clear();
-        if (parts.Attestations is { } attestations)
-        {
-            attestations.Awaited = null;
-        }
-
+        lacks.Clear();
+        attested.Clear();
         var refusal =
             message.IsEmpty ? Malformed
             : message[0] == Sealer.Single ? ReadSingle(message[1..], channel)
             : message[0] == Sealer.Batch ? ReadBatch(message[1..], channel)
             : Malformed;
+        var waits = refusal is null && lacks.Count > 0;
+        parts.Attestations?.Shortfall = waits ? new([.. lacks], [.. attested]) : null;
+        refusal = waits ? "too few have attested it" : refusal;
         if (refusal is null)
         {
             opened.RemoveAll(static o => o.IsWitnessed);
@@ -48,7 +52,7 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
                 var isNew = false;
                 foreach (var token in each.Evidence)
                 {
-                    isNew |= parts.Store.Keep(each.Payer, each.Statement, token);
+                    isNew |= parts.Keep(each.Payer, each.Statement, token);
                 }
 
                 if (each.Statement.RecordType == parts.Codec.Attestation && parts.Attestations is { } others)
@@ -62,6 +66,18 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
 
         opened.Clear();
         return refusal;
+    }
+
+    /// <summary>Attests the statement of a message again, if its line convinces this node. Nothing is opened.</summary>
+    /// <param name="message">The bytes of a message with one statement.</param>
+    /// <param name="channel">As for <see cref="Open"/>.</param>
+    public void Remind(ReadOnlySpan<byte> message, int channel)
+    {
+        var reader = new ByteReader(message is [Sealer.Single, .. var rest] ? rest : []);
+        if (TryRead(ref reader, out var text, out var list) && text.Issuer != parts.Me)
+        {
+            Accept(text, list, text.Issuer == channel, attestsAgain: true);
+        }
     }
 
     /// <inheritdoc/>
@@ -248,7 +264,39 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
     {
         tokens = default;
         return parts.Codec.TryRead(ref reader, out text)
-            && TokenList.TryRead(ref reader, parts.Lines.Schemes, out tokens);
+            && TokenList.TryRead(ref reader, parts.Lines.Schemes, out tokens)
+            && (text.RecordType != parts.Codec.Attestation || parts.Authenticator.IsRecalling || IsFirstHand(text));
+    }
+
+    // Obligations cover an attestation on its party's line to this node, and not as evidence under the lines to other principals.
+    // Only the party's own connection brings its ticket.
+    private bool IsFirstHand(in StatementText attestation) =>
+        attestation.IsForNoOne
+        && (parts.Attestations?.Sender is not { } sender || sender == parts.Codec.PrincipalOf(attestation.Issuer));
+
+    // A missing attestation does not end the reading, so that the host learns all that the message waits for. It is refused then.
+    private bool IsGood(int scheme, in StatementText text, ReadOnlySpan<byte> token)
+    {
+        if (!parts.Lines.Schemes[scheme].IsAttested)
+        {
+            return tokens.IsGood(scheme, text, token);
+        }
+
+        var name = Attestations.NameOf(text.Whole);
+        attested.Add(name);
+        if (parts.Attestations!.IsSaid(scheme, name))
+        {
+            return true;
+        }
+
+        // The ticket of the statement that it attests has arrived already.
+        if (text.RecordType == parts.Codec.Attestation)
+        {
+            attested.Add(Attestations.NameOf(text.Record));
+        }
+
+        lacks.Add(new(scheme, name, parts.Codec.Statement(text)));
+        return !parts.Attestations.IsRedeciding;
     }
 
     // As a verifier: by the line from the issuer, and with evidence for the auditors.
@@ -306,7 +354,7 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
     }
 
     // By the line from the issuer alone.
-    private string? Accept(in StatementText text, in TokenList list, bool byChannel)
+    private string? Accept(in StatementText text, in TokenList list, bool byChannel, bool attestsAgain = false)
     {
         if (parts.Lines.Authentication(text.LineType, text.Issuer, parts.Me) is not { } line)
         {
@@ -314,7 +362,7 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
         }
 
         verified.Clear();
-        var accepted = false;
+        var (accepted, lacked) = (false, lacks.Count);
         foreach (var scheme in line.Schemes)
         {
             if (scheme == Scheme.Channel)
@@ -323,7 +371,7 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
             }
             else if (list.TryFind(scheme, out var token))
             {
-                if (!tokens.IsGood(scheme, text, token))
+                if (!IsGood(scheme, text, token))
                 {
                     return "its token is wrong";
                 }
@@ -342,7 +390,11 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
             return "it has no token that this node accepts";
         }
 
-        parts.Attestations?.Heard(text);
+        if (lacks.Count == lacked)
+        {
+            parts.Attestations?.Heard(text, attestsAgain);
+        }
+
         return null;
     }
 
@@ -354,12 +406,14 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
             return "it is not for this node";
         }
 
+        // The log holds what the node has accepted, perhaps under the laxer rule of an earlier release.
         verified.Clear();
         return CheckEvidence(text, list, text.Verifiers.Contains(parts.Me), out var statement)
             ?? (
-                parts.Rules.Convinces(text, parts.Me, verified)
-                    ? Take(text, list, statement, payer)
-                    : "its evidence does not convince this node"
+                !parts.Rules.Convinces(text, parts.Me, verified) ? "its evidence does not convince this node"
+                : !parts.Authenticator.IsRecalling && !parts.Rules.IsTransferable(text, parts.Me, verified)
+                    ? "its evidence for another auditor is missing"
+                : Take(text, list, statement, payer)
             );
     }
 
@@ -373,14 +427,22 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
     {
         statement = parts.Codec.Statement(text);
         var held = parts.Store.Find(statement);
+        parts.Rules.Evidence(text, evidential);
         foreach (var token in list)
         {
-            if (verified.Contains(token.Scheme) || !parts.Lines.Schemes[token.Scheme].CanCheck(parts.Me, isReceiver))
+            var scheme = parts.Lines.Schemes[token.Scheme];
+            if (verified.Contains(token.Scheme) || !scheme.CanCheck(parts.Me, isReceiver))
             {
                 continue;
             }
 
-            if (!IsHeld(held, token) && !tokens.IsGood(token.Scheme, text, token.Bytes))
+            // No obligation says that a party will ever attest what no auditor needs.
+            if (scheme.IsAttested && !evidential.Contains(token.Scheme) && !parts.Attestations!.IsRedeciding)
+            {
+                continue;
+            }
+
+            if (!IsHeld(held, token) && !IsGood(token.Scheme, text, token.Bytes))
             {
                 return "its evidence is wrong";
             }
@@ -412,11 +474,12 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
             return EvidenceQuotaFull;
         }
 
+        // CheckEvidence has verified what this node can check. It keeps the rest for the auditors that can.
         Token[] evidence = [];
         foreach (var token in list)
         {
             if (
-                verified.Contains(token.Scheme)
+                evidential.Contains(token.Scheme)
                 && parts.Lines.Schemes[token.Scheme].IsShown
                 && !EvidenceStore.HasScheme(held, token.Scheme)
             )

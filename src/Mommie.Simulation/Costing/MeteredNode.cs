@@ -146,7 +146,13 @@ internal sealed class MeteredNode : INetwork, IDisposable
     }
 
     private MeteredLink LinkTo(MeteredNode other) =>
-        new(this, new(other.Node.Me, other.identity.Incarnation, identity.NeedsChannel(other.Node.Me)));
+        new(
+            this,
+            new(other.Node.Me, other.identity.Incarnation, identity.NeedsChannel(other.Node.Me))
+            {
+                SpeaksProtocol3 = true,
+            }
+        );
 
     private sealed class MeteredNotary(Notary notary, IReadOnlyList<string> recordTypes) : NotaryAround(notary)
     {

@@ -77,7 +77,8 @@ internal sealed class Seat
         );
 
     /// <summary>Another, as it appears at the end of a connection.</summary>
-    internal Peer PeerOf(Principal other) => new(other, default, identity.NeedsChannel(other) || Believes(other));
+    internal Peer PeerOf(Principal other) =>
+        new(other, default, identity.NeedsChannel(other) || Believes(other)) { SpeaksProtocol3 = true };
 
     /// <summary>Its end of a new link.</summary>
     internal SimulatedLink LinkWith(Seat other, Line line) =>

@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Text;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Chunks;
@@ -33,6 +34,7 @@ internal sealed class SimulatedRun
     private readonly StatementCodec codec;
     private readonly Dictionary<Principal, WatchedNotary> notaries = [];
     private readonly bool isPatient;
+    private readonly bool meddles;
     private readonly CallNotes notes = new();
     private readonly List<Seat> seats = [];
     private readonly List<INodeCore> honest = [];
@@ -64,7 +66,7 @@ internal sealed class SimulatedRun
         codec = new(judge.Principals, system.Program.RecordTypes.Count);
         var intrudes = rehearsed is null && dice.Other(6).Next(3) == 0;
         isPatient = rehearsed is null && system.LooksAtDeployment && dice.Other(7).Next(3) == 0;
-        var meddles = isPatient && dice.Other(7).Other(1).Next(3) > 0;
+        meddles = isPatient && dice.Other(7).Other(1).Next(3) > 0;
         limits = rehearsed is null ? ShrunkLimits.Draw(dice.Other(7).Other(2), meddles) : ShrunkLimits.None;
         overheard = new() { IsListening = intrudes || rehearsed is not null };
         plan = rehearsed is null ? system.Plan : system.Elsewhere;
@@ -228,7 +230,7 @@ internal sealed class SimulatedRun
         outages.End();
         var living = Living();
         statements.StopPublishing();
-        var (end, last) = (scheduler.Now + (rest * 3), Steps + MostStepsOfDelivery);
+        var (end, last, kept) = (scheduler.Now + (rest * 3), Steps + MostStepsOfDelivery, statements.KeptPromises);
         while (
             Violation is null
             && statements.IsOwing(living)
@@ -237,7 +239,14 @@ internal sealed class SimulatedRun
             && scheduler.Now < end
             && !cancel.IsCancellationRequested
             && scheduler.Next()
-        ) { }
+        )
+        {
+            // Tiny caches make delivery slow. It has failed only once it stands still.
+            if (statements.KeptPromises > kept)
+            {
+                (end, kept) = (scheduler.Now + (rest * 3), statements.KeptPromises);
+            }
+        }
 
         if (scheduler.Now >= end)
         {
@@ -327,21 +336,15 @@ internal sealed class SimulatedRun
         }
     }
 
-    private WatchedNotary NotaryOf(Principal me) =>
-        notaries[me] = new(
-            new(
-                plan,
-                system.Program.RecordTypes,
-                me.Name,
-                system.Keys.Of(me.Name),
-                Notary.DefaultEvidenceBytes,
-                limits.CacheEntries
-            ),
-            me,
-            statements,
-            overheard,
-            codec
-        );
+    private WatchedNotary NotaryOf(Principal me)
+    {
+        var (types, keys) = (system.Program.RecordTypes, system.Keys.Of(me.Name));
+        var notary = new Notary(plan, types, me.Name, keys, Notary.DefaultEvidenceBytes, limits.CacheEntries);
+
+        // A real node takes this secret from its directory.
+        notary.Attestations?.TicketKey = new(Encoding.UTF8.GetBytes(me.Name));
+        return notaries[me] = new(notary, me, statements, overheard, codec);
+    }
 
     private void PlaceWithLog(Principal me, Weather weather, Dice dice)
     {
@@ -381,7 +384,11 @@ internal sealed class SimulatedRun
             var own = dice.Other(face);
             var program = new SimulatedProgram(
                 system.Program,
-                (create, host) => new LyingCore(create(host), host, lies, own)
+                (create, host) =>
+                {
+                    host = meddles ? new WideningHost(host, [.. system.Everybody], own.Other(300)) : host;
+                    return new LyingCore(create(host), host, lies, own);
+                }
             );
             var notary = new Notary(system.Plan, system.Program.RecordTypes, me.Name, system.Keys.Of(me.Name));
             var seat = Place(

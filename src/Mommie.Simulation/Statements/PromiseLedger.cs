@@ -16,6 +16,9 @@ internal sealed class PromiseLedger(Func<Principal, bool> isReceiver, Func<WireS
     private readonly Dictionary<(WireStatement Statement, Principal Receiver), List<Promise>> byStatement = [];
     private bool isClosed;
 
+    /// <summary>How many promises in force have been kept.</summary>
+    internal int Kept { get; private set; }
+
     /// <summary>An honest node publishes a statement, perhaps again. New citations replace the old ones.</summary>
     internal void Publish(WireStatement carrier, IReadOnlyList<WireStatement> citing)
     {
@@ -62,6 +65,7 @@ internal sealed class PromiseLedger(Func<Principal, bool> isReceiver, Func<WireS
     {
         var kept = byStatement.GetValueOrDefault((statement, receiver), []).FindAll(p => !p.IsKept);
         kept.ForEach(promise => promise.IsKept = true);
+        Kept += kept.Count(promise => promise.IsInForce);
         return kept;
     }
 

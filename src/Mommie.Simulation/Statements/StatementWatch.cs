@@ -48,6 +48,9 @@ internal sealed class StatementWatch
     /// <summary>By issuer and verifier: the Byzantine node that has acknowledged in the verifier's name.</summary>
     internal Dictionary<(Principal Issuer, Principal Verifier), Principal> Impostors { get; } = [];
 
+    /// <inheritdoc cref="PromiseLedger.Kept"/>
+    internal int KeptPromises => promises.Kept;
+
     /// <summary>Who sent the message that is being read.</summary>
     internal Principal? Sender { get; set; }
 

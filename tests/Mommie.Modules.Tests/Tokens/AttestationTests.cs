@@ -101,6 +101,38 @@ public sealed class AttestationTests
     }
 
     [Fact]
+    public void A_line_to_somebody_else_does_not_vouch_for_a_party()
+    {
+        // r3 makes up an attestation of d, and names r2 beside r1, because r2 believes d by r3's word.
+        var deployment = Of([By("d", "r2", "r3", 0), Codes], [By("c", "r1", "d", 0)]);
+        var request = Said("c", "r1", Set("r1"));
+        var invented = AttestationOf(deployment, request, "d", "r1 r2");
+        Tell(deployment, AttestationOf(deployment, invented, "r3", "r1"), "r1");
+        Assert.NotNull(deployment.Open("r1", deployment.Sealed(request, "r1")).Refusal);
+    }
+
+    [Fact]
+    public void An_attestation_is_no_evidence()
+    {
+        // Whoever holds the group key of d's line to r3 could have made this.
+        var deployment = Of([Line("d r1", "r3", "GROUP-HMAC-SHA256"), Codes], [By("c", "r1", "d", 0)]);
+        var text = deployment["c"].TextOf(Said("c", "r1", Set("r1"))).ToArray();
+        var shown = new WireStatement(new("d"), Set("r3"), Auditors.Of(Set("r1")), RecordTypes.Count, text);
+        Assert.NotNull(deployment.Open("r1", deployment.Sealed(shown, "r1")).Refusal);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Replay_decides_again_only_what_an_earlier_release_has_logged(bool wasAccepted)
+    {
+        var deployment = Of([Codes], [By("c", "r1", "d", 0)]);
+        deployment["r1"].Attestations!.RecallsOnlyAccepted = wasAccepted;
+        var message = deployment.Sealed(Said("c", "r1", Set("r1")), "r1");
+        Assert.Equal(wasAccepted, deployment["r1"].Recall(message, null, new List<OpenedStatement>()) is null);
+    }
+
+    [Fact]
     public void Attestations_of_attestations_without_end_are_no_message()
     {
         // Each says of the next that it was said: 100,000 of them, 12 bytes each.
@@ -116,6 +148,20 @@ public sealed class AttestationTests
 
         Assert.NotNull(Of([Codes]).Open("r1", message).Refusal);
     }
+
+    private static WireStatement AttestationOf(
+        Deployments deployment,
+        WireStatement statement,
+        string party,
+        string receivers
+    ) =>
+        new(
+            new(party),
+            Set(receivers),
+            Auditors.NoOne,
+            RecordTypes.Count,
+            deployment[party].TextOf(statement).ToArray()
+        );
 
     private static void Tell(Deployments deployment, WireStatement attestation, string receiver) =>
         Assert.Null(deployment.Open(receiver, deployment.Sealed(attestation, receiver)).Refusal);

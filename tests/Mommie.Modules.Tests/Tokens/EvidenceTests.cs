@@ -10,6 +10,47 @@ namespace Mommie.Modules.Tests.Tokens;
 /// <summary>Evidence convinces an auditor exactly where the plan says so.</summary>
 public sealed class EvidenceTests
 {
+    [Fact]
+    public void An_auditor_refuses_evidence_that_would_not_convince_the_next_one()
+    {
+        var deployment = Of(
+            [Line(Everybody, Everybody, "HMAC-SHA256")],
+            [Line("c", "r2", "ED25519"), Line("c", "r3", "ECDSA-P256")]
+        );
+        var whole = deployment.Sealed(Said("c", "r1", Set("r2 r3")), "r2");
+
+        // The message ends with two tokens, each behind its scheme, and the number of citations.
+        const int Token = 2 + 64;
+        byte[] stripped =
+        [
+            .. whole[..^(2 + (2 * Token) + 4)],
+            1,
+            0,
+            .. whole[^((2 * Token) + 4)..^(Token + 4)],
+            0,
+            0,
+            0,
+            0,
+        ];
+        Assert.Equal("its evidence for another auditor is missing", deployment.Open("r2", stripped).Refusal);
+        Assert.Null(deployment.Open("r2", whole).Refusal);
+    }
+
+    [Fact]
+    public void A_statement_that_only_its_issuer_verifies_is_signed_for_its_auditors()
+    {
+        var deployment = Of([Line(Everybody, Everybody, "ED25519")]);
+        var own = Said("c", "c", Set("r1 r2"));
+        Assert.Contains(
+            new(own, true),
+            deployment.Open("r1", deployment.Sealed(Said("c", "r1", Auditors.NoOne), "r1", own)).Opened
+        );
+        Assert.Contains(
+            new(own, true),
+            deployment.Open("r2", deployment.Sealed(Said("r1", "r2", Auditors.NoOne), "r2", own)).Opened
+        );
+    }
+
     private static readonly PlanLine Codes = Line(Everybody, Everybody, "HMAC-SHA256");
 
     // The first line of [Authentication], that of [Non-repudiation], who audits a request to r1 and r2, and whether r3 or d, to

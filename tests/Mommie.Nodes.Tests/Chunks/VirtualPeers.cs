@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Text;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Connections;
@@ -58,6 +59,9 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
     /// <summary>Alters a frame, or drops it by returning null.</summary>
     public Func<Frame, Frame?> Tamper { get; set; } = frame => frame;
 
+    /// <summary>The nodes that their peers take for ones of a release before protocol 3.</summary>
+    public HashSet<string> Older { get; } = [];
+
     public Node this[string name] => nodes[name];
 
     /// <summary>Starts a node, in place of one that has stopped.</summary>
@@ -68,11 +72,19 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
             Plan = Plan,
             Program = program,
             Self = new(name),
-            Notary = new Notary(Plan, program.RecordTypes, name, keys.Of(name)),
+            Notary = new Notary(
+                Plan,
+                program.RecordTypes,
+                name,
+                keys.Of(name),
+                Notary.DefaultEvidenceBytes,
+                limits.CacheEntries
+            ),
             Application = application,
             Limits = limits,
             Log = log,
         };
+        setup.Notary.Attestations?.TicketKey = new(Encoding.UTF8.GetBytes(name));
         nodes.GetValueOrDefault(name)?.Release();
         nodes[name] = new(setup, this, (_, _) => this) { Output = output => Outputs.Add((name, output)) };
         nodes[name].Start();
@@ -150,7 +162,7 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
     }
 
     private sealed class VirtualLink(VirtualPeers peers, string me, string other)
-        : Link(peers, new(new(other), default, false), peers.limits)
+        : Link(peers, new(new(other), default, false) { SpeaksProtocol3 = !peers.Older.Contains(other) }, peers.limits)
     {
         private readonly Node owner = peers[me];
 

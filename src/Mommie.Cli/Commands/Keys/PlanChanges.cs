@@ -9,7 +9,15 @@ internal static class PlanChanges
 {
     /// <summary>A line for each setting that a revision changes.</summary>
     internal static IEnumerable<string> Between(Plan before, Plan after) =>
-        Differences(Settings(before), Settings(after), "default");
+        Differences(Settings(before), Settings(after), "default")
+            .Concat(
+                before.Trust is null && TrustTable.Revise(before, after) is not null
+                    ?
+                    [
+                        "proof: now covers handshakes and attestations; nodes of earlier releases cannot read this revision",
+                    ]
+                    : []
+            );
 
     /// <summary>A reason for each of the <see cref="PlanRevisions.Conflicts"/>.</summary>
     internal static IEnumerable<string> Reasons(IEnumerable<string> conflicts, Plan before, Plan after) =>

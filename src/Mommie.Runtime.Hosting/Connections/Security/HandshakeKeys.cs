@@ -1,11 +1,10 @@
 using Mommie.Runtime.Modules.Plans;
-using Mommie.Runtime.Modules.Tokens.Lines;
 
 namespace Mommie.Runtime.Hosting.Connections.Security;
 
 /// <summary>
-/// Finds connections that cannot be authenticated. The proofs cover statements only, and a signature in one direction gives its
-/// verifier no key for the handshake.
+/// Finds connections that cannot be authenticated: those of a Plain line without a channel and, in a plan of an earlier release,
+/// of a signature in one direction.
 /// </summary>
 internal static class HandshakeKeys
 {
@@ -13,7 +12,7 @@ internal static class HandshakeKeys
     public static string? FindMissing(Plan plan)
     {
         var names = plan.Principals.Select(p => new Principal(p.Name)).ToList();
-        var lines = new LineTable(plan, new(names), []);
+        var rules = new HandshakeRules(plan);
         foreach (var server in Enumerable.Range(0, names.Count).Where(i => plan.Principals[i].Address is not null))
         {
             var identity = new Identity(plan, names[server]);
@@ -21,7 +20,7 @@ internal static class HandshakeKeys
                 .Range(0, names.Count)
                 .Where(peer => identity.Knows(names[peer]) && !identity.NeedsChannel(names[peer]))
                 .SelectMany(peer => new[] { (From: server, To: peer), (From: peer, To: server) })
-                .Where(pair => lines.Identity(pair.From, pair.To) == Scheme.Channel)
+                .Where(pair => rules.Find(pair.From, pair.To) is null)
                 .Select(pair => Describe(names[pair.From], names[pair.To]));
             if (missing.FirstOrDefault() is { } reason)
             {

@@ -16,6 +16,8 @@ internal readonly record struct Taken(WireStatement? Accepted, bool IsNew);
 internal sealed class Relaying(Roster roster, Principal me, HostLimits limits)
 {
     private readonly Contents kept = new(limits.ContentBytes);
+
+    // Statements that came without a StageId, whose issuers announce them by name.
     private readonly HashSet<string> accepted = [];
 
     /// <summary>Takes envelopes.</summary>
@@ -31,7 +33,7 @@ internal sealed class Relaying(Roster roster, Principal me, HostLimits limits)
             return "envelopes came that are none";
         }
 
-        var own = roster.NumberOf(me);
+        var (own, id) = (roster.NumberOf(me), StageId.In(envelopes));
         var taken = default(Taken);
         if (envelopes.Find(e => e.Receivers.Contains(own)) is { Message: { } message })
         {
@@ -39,7 +41,7 @@ internal sealed class Relaying(Roster roster, Principal me, HostLimits limits)
             if (taken.Accepted is { } statement)
             {
                 var keep = passing == Passing.Keep ? content.ToArray() : null;
-                then(() => Tell(statement, keep));
+                then(() => Tell(statement, id, message, keep));
             }
         }
 
@@ -49,7 +51,7 @@ internal sealed class Relaying(Roster roster, Principal me, HostLimits limits)
             {
                 foreach (var receiver in receivers.Where(r => r != own))
                 {
-                    Pass(receiver, Passing.Last, [new([receiver], each)]);
+                    Pass(receiver, Passing.Last, LastLeg(receiver, each, id));
                 }
             }
         }
@@ -100,21 +102,18 @@ internal sealed class Relaying(Roster roster, Principal me, HostLimits limits)
         var receiver = roster.NumberOf(link.Peer.Principal);
         if (envelopes.Find(e => e.Receivers.Contains(receiver)) is { Message: { } message } && link.HasRoom)
         {
-            Envelopes.Write(link.Output, Passing.Last, [new([receiver], message)]);
+            Envelopes.Write(link.Output, Passing.Last, LastLeg(receiver, message, StageId.In(envelopes)));
         }
 
         return true;
     }
 
-    private void Tell(WireStatement statement, byte[]? keep)
-    {
-        var name = roster.NameOf(statement);
-        if (accepted.Count == limits.CacheEntries)
-        {
-            accepted.Clear();
-        }
+    private static List<Envelope> LastLeg(int receiver, byte[] message, StageId? id) =>
+        id is { Envelope: var label } ? [new([receiver], message), label] : [new([receiver], message)];
 
-        accepted.Add(name);
+    private void Tell(WireStatement statement, StageId? id, byte[] message, byte[]? keep)
+    {
+        var name = id?.Announcement ?? Remember(statement);
         if (keep is not null)
         {
             kept.Add(name, keep);
@@ -122,8 +121,20 @@ internal sealed class Relaying(Roster roster, Principal me, HostLimits limits)
 
         if (roster.OutboxOf(statement.Issuer)?.Link is { Closed: null } link)
         {
-            Notice.Write(link.Output, FrameKind.Accepted, name);
+            Notice.Write(link.Output, FrameKind.Accepted, id?.Acknowledgement(message) ?? name);
         }
+    }
+
+    private string Remember(WireStatement statement)
+    {
+        if (accepted.Count == limits.CacheEntries)
+        {
+            accepted.Clear();
+        }
+
+        var name = roster.NameOf(statement);
+        accepted.Add(name);
+        return name;
     }
 
     private void Pass(int receiver, Passing passing, IReadOnlyList<Envelope> envelopes)

@@ -23,6 +23,7 @@ internal sealed class Staging(
 {
     private readonly Dictionary<PlanDissemination, HashSet<Outbox>> beginning = [];
     private readonly Dictionary<string, List<Staged>> staged = [];
+    private readonly Dictionary<StageId, Staged> byId = [];
 
     /// <summary>How many statements are owed, counted for each verifier.</summary>
     /// <remarks>A plain number, because metric listeners read it from other threads.</remarks>
@@ -54,6 +55,7 @@ internal sealed class Staging(
             }
 
             others.Add(each);
+            byId.Add(each.Id, each);
             Owed += verifiers.Count;
             Next(each);
         }
@@ -61,12 +63,16 @@ internal sealed class Staging(
         beginning.Clear();
     }
 
-    /// <summary>A verifier has accepted a statement.</summary>
-    public void Accepted(Outbox verifier, string name)
+    /// <summary>A verifier has accepted a message.</summary>
+    /// <param name="verifier">The verifier.</param>
+    /// <param name="name">What it acknowledges.</param>
+    /// <param name="trustsStatementNames">Whether it predates protocol 3, and can only name the statement.</param>
+    public void Accepted(Outbox verifier, string name, bool trustsStatementNames)
     {
-        foreach (var each in staged.GetValueOrDefault(name) ?? [])
+        foreach (var each in Named(name))
         {
-            if (Remove(each, verifier))
+            var isAccepted = name == each.Name ? trustsStatementNames : name == AcknowledgementOf(each, verifier);
+            if (isAccepted && Remove(each, verifier))
             {
                 settle(each.Publication);
             }
@@ -100,7 +106,7 @@ internal sealed class Staging(
     /// <summary>A verifier asks for a statement that was announced.</summary>
     public void Asked(Outbox verifier, string name)
     {
-        foreach (var each in staged.GetValueOrDefault(name) ?? [])
+        foreach (var each in Named(name))
         {
             if (Remove(each, verifier))
             {
@@ -122,6 +128,14 @@ internal sealed class Staging(
         var released = staged.Values.SelectMany(s => s).Where(s => Remove(s, verifier)).ToList();
         return [.. released.Select(s => s.Publication).Where(p => p.IsLive)];
     }
+
+    private List<Staged> Named(string name) =>
+        byId.TryGetValue(StageId.Of(name), out var each) ? [each] : staged.GetValueOrDefault(name) ?? [];
+
+    private string? AcknowledgementOf(Staged each, Outbox verifier) =>
+        each.Envelopes?.Find(e => e.Receivers.Contains(roster.NumberOf(verifier.Verifier))) is { Message: { } message }
+            ? each.Id.Acknowledgement(message)
+            : null;
 
     private void Next(Staged each)
     {
@@ -160,6 +174,7 @@ internal sealed class Staging(
     private void End(Staged each)
     {
         Owed -= each.Left.Count;
+        byId.Remove(each.Id);
         if (staged.TryGetValue(each.Name, out var others) && others.Remove(each) && others.Count == 0)
         {
             staged.Remove(each.Name);
@@ -184,12 +199,14 @@ internal sealed class Staging(
                     return false;
                 }
 
+                // A holder that predates protocol 3 keeps the envelopes under the statement's name.
+                var name = holder?.Link?.Peer.SpeaksProtocol3 == false ? each.Name : each.Id.Announcement;
                 foreach (var verifier in each.Left.Where(v => v != holder && v.Link is { Closed: null }))
                 {
                     Notice.Write(
                         verifier.Link!.Output,
                         FrameKind.Announcement,
-                        each.Name,
+                        name,
                         roster.NumberOf(holder?.Verifier ?? core.Me)
                     );
                 }
@@ -228,9 +245,11 @@ internal sealed class Staging(
             return false;
         }
 
-        each.Envelopes ??= Envelopes.Pack(
-            each.Left.Select(v => (roster.NumberOf(v.Verifier), Seal(each.Publication, v)))
-        );
+        each.Envelopes ??=
+        [
+            .. Envelopes.Pack(each.Left.Select(v => (roster.NumberOf(v.Verifier), Seal(each.Publication, v)))),
+            each.Id.Envelope,
+        ];
         Envelopes.Write(link.Output, passing, each.Envelopes);
         return true;
     }
@@ -247,6 +266,8 @@ internal sealed class Staging(
         public Publication Publication => publication;
 
         public string Name => name;
+
+        public StageId Id { get; } = StageId.New();
 
         public PlanDissemination Line => line;
 

@@ -65,4 +65,7 @@ internal enum EntryKind : byte
 
     /// <summary>A start, an orderly stop or a restart step of a node that may RESTART.</summary>
     Life = 25,
+
+    /// <summary>A ticket, or an attestation that no logged message causes.</summary>
+    Attesting = 26,
 }

@@ -49,7 +49,7 @@ internal static class NotarySnapshot
     private static void Save(Attestations attestations, SnapshotWriter writer)
     {
         writer.StatementList(attestations.Unpublished);
-        foreach (var names in attestations.Attested)
+        foreach (var names in attestations.Cache.Attested)
         {
             writer.List(names, name => writer.Bytes(Convert.FromHexString(name)));
         }
@@ -58,10 +58,10 @@ internal static class NotarySnapshot
     private static void Load(Attestations attestations, SnapshotReader reader)
     {
         attestations.Unpublished.AddRange(reader.StatementList());
-        foreach (var attester in Enumerable.Range(0, attestations.Attested.Count))
+        foreach (var attester in Enumerable.Range(0, attestations.Cache.Attested.Count))
         {
             reader.Each(() =>
-                attestations.Restore(attester, Convert.ToHexString(reader.Bytes(SHA256.HashSizeInBytes)))
+                attestations.Cache.Add(attester, Convert.ToHexString(reader.Bytes(SHA256.HashSizeInBytes)))
             );
         }
     }

@@ -10,49 +10,61 @@ namespace Mommie.Runtime.Modules.Tokens.Attesting;
 /// </summary>
 /// <remarks>
 /// A principal attests what its issuer has told it, and what more others attest than may lie. What so many attest as there are
-/// without the liars counts as said.
+/// without the liars counts as said. Old attestations are forgotten, and given again against a <see cref="TicketKey">ticket</see>.
 /// </remarks>
 public sealed class Attestations
 {
     private readonly NotaryParts parts;
-    private readonly Dictionary<string, HashSet<int>> attesters = [];
-    private readonly Queue<string>[] order;
+    private readonly Dictionary<WireStatement, string> held = [];
     private readonly List<WireStatement> owed = [];
     private readonly List<string> complete = [];
 
     internal Attestations(NotaryParts parts, int principals)
     {
         this.parts = parts;
-        order = [.. Enumerable.Range(0, principals).Select(_ => new Queue<string>())];
+        Cache = new(principals, parts.CacheEntries);
     }
 
     /// <summary>The statement for which too few have answered yet, where the last message was refused for that; else null.</summary>
-    public string? Awaited { get; internal set; }
+    public string? Awaited => Shortfall?.Lacks[0].Name;
 
     /// <summary>How many statements this node attests and has not published yet.</summary>
     public int Owed => owed.Count;
 
+    /// <summary>All that the last message waits for; null if it does not.</summary>
+    internal Shortfall? Shortfall { get; set; }
+
     /// <summary>The attestations that <see cref="TakeOwed"/> will return; a snapshot saves and restores them.</summary>
     internal List<WireStatement> Unpublished => owed;
 
-    /// <summary>For each principal, the names of the statements that it has attested, oldest first.</summary>
-    internal IReadOnlyList<IReadOnlyCollection<string>> Attested => order;
+    internal AttestationCache Cache { get; }
+
+    /// <summary>The tickets that a snapshot has to save.</summary>
+    internal IEnumerable<(int Attester, string Name, byte[] Ticket)> Tickets => Cache.Tickets(held.Values.ToHashSet());
+
+    /// <summary>Issues this node's tickets. A host replaces it with one that survives a restart.</summary>
+    internal TicketKey TicketKey { get; set; } = new(RandomNumberGenerator.GetBytes(32));
+
+    /// <summary>
+    /// Whether the messages that are recalled were all accepted. Earlier releases also logged those that they attested and then
+    /// refused, so replay has to decide those again, by the rules of that time.
+    /// </summary>
+    internal bool RecallsOnlyAccepted { get; set; }
+
+    /// <summary>Whether a message is being recalled that an earlier release has logged.</summary>
+    internal bool IsRedeciding => parts.Authenticator.IsRecalling && !RecallsOnlyAccepted;
+
+    /// <summary>Who sent the message that is being opened; null if the host does not say.</summary>
+    internal Principal? Sender { get; set; }
+
+    /// <summary>Whether this node has a connection with a party, and so gets its attestations and tickets from itself.</summary>
+    internal Func<Principal, bool> IsConnectedWith { get; set; } = _ => false;
 
     /// <summary>Says who has to be told of a statement beside its verifiers, so that they can attest it.</summary>
     /// <param name="statement">A statement of this node.</param>
     /// <returns>The principals.</returns>
-    public IReadOnlyList<Principal> PartiesOf(WireStatement statement)
-    {
-        var text = parts.Read(statement);
-        var parties = new SortedSet<int>();
-        foreach (var scheme in parts.Rules.Attested(text))
-        {
-            parties.UnionWith(parts.Lines.Schemes[scheme].Attesters);
-        }
-
-        parties.Remove(parts.Me);
-        return [.. parties.Select(p => parts.Codec.PrincipalOf(p))];
-    }
+    public IReadOnlyList<Principal> PartiesOf(WireStatement statement) =>
+        [.. PartiesOf(parts.Read(statement)).Where(p => p != parts.Me).Select(parts.Codec.PrincipalOf)];
 
     /// <summary>This node has published a statement: it attests it, too, where it is among those who do.</summary>
     /// <param name="statement">The statement.</param>
@@ -66,16 +78,19 @@ public sealed class Attestations
     /// <returns>Names as <see cref="Awaited"/> gives them.</returns>
     public IReadOnlyList<string> TakeComplete() => Take(complete);
 
+    internal static string NameOf(ReadOnlySpan<byte> text) => Convert.ToHexString(SHA256.HashData(text));
+
+    /// <summary>As <see cref="Said"/>, even if this node remembers that it has attested the statement.</summary>
+    internal void SaidAgain(WireStatement statement) => Heard(parts.Read(statement), again: true);
+
     /// <summary>The issuer itself has said this to the node.</summary>
-    internal void Heard(in StatementText text)
+    /// <param name="text">The statement.</param>
+    /// <param name="again">Whether to attest it even if the node remembers that it has.</param>
+    internal void Heard(in StatementText text, bool again = false)
     {
-        foreach (var scheme in parts.Rules.Attested(text))
+        if (parts.Rules.IsAttester(text, parts.Me))
         {
-            if (parts.Lines.Schemes[scheme].Attesters.Contains(parts.Me))
-            {
-                Attest(text);
-                return;
-            }
+            Attest(text, again);
         }
     }
 
@@ -85,7 +100,7 @@ public sealed class Attestations
     /// <returns>Whether that is new.</returns>
     internal bool Told(int attester, in StatementText text)
     {
-        var name = NameOf(text);
+        var name = NameOf(text.Whole);
         var isNew = false;
         foreach (var number in parts.Rules.Attested(text))
         {
@@ -95,19 +110,14 @@ public sealed class Attestations
                 continue;
             }
 
-            isNew |= Note(attester, name);
-            var count = Count(name, scheme.Attesters);
-            if (scheme.Attesters.Contains(parts.Me) && count > scheme.Liars)
+            isNew |= Cache.Add(attester, name);
+            var count = Cache.Count(name, scheme.Attesters);
+            if (scheme.Attesters.Contains(parts.Me) && count > scheme.Liars && parts.Lines.IsEchoed(number))
             {
-                Attest(text);
+                Attest(text, again: false);
             }
 
-            // A party that is believed by the word of others has no line of its own to this node.
-            if (
-                text.RecordType == parts.Codec.Attestation
-                && text.Verifiers.Contains(parts.Me)
-                && count >= scheme.Attesters.Count - scheme.Liars
-            )
+            if (count >= scheme.Attesters.Count - scheme.Liars && StandsForParty(number, text))
             {
                 isNew |= Told(text.Issuer, parts.Codec.Read(text.Record));
             }
@@ -122,23 +132,71 @@ public sealed class Attestations
     }
 
     /// <summary>Whether enough say that a statement was said.</summary>
-    internal bool IsSaid(int scheme, in StatementText text)
+    internal bool IsSaid(int scheme, string name)
     {
         var (who, liars) = (parts.Lines.Schemes[scheme].Attesters, parts.Lines.Schemes[scheme].Liars);
-        var name = NameOf(text);
-        if (Count(name, who) >= who.Count - liars)
-        {
-            return true;
-        }
-
-        Awaited = name;
-        return false;
+        return (parts.Authenticator.IsRecalling && RecallsOnlyAccepted) || Cache.Count(name, who) >= who.Count - liars;
     }
 
-    /// <summary>Restores an element of <see cref="Attested"/>.</summary>
-    internal void Restore(int attester, string name) => Note(attester, name);
+    /// <summary>The node holds attested evidence, and needs its tickets for as long as it may cite it.</summary>
+    internal void Hold(WireStatement statement)
+    {
+        if (!held.ContainsKey(statement))
+        {
+            Cache.Pin(held[statement] = NameOf(parts.Read(statement).Whole));
+        }
+    }
 
-    private static string NameOf(in StatementText text) => Convert.ToHexString(SHA256.HashData(text.Whole));
+    /// <summary>The evidence for a statement is needed no more.</summary>
+    internal void Forget(WireStatement statement)
+    {
+        if (held.Remove(statement, out var name))
+        {
+            Cache.Unpin(name);
+        }
+    }
+
+    /// <summary>The ticket that goes with a publication of this node; null unless it attests a statement that can be cited.</summary>
+    internal (string Name, byte[] Ticket)? TicketFor(WireStatement publication) =>
+        publication.RecordType == parts.Codec.Attestation
+        && !parts.Codec.Read(publication.Record.Span).IsForNoOne
+        && NameOf(publication.Record.Span) is var name
+            ? (name, TicketKey.Issue(name))
+            : null;
+
+    /// <summary>Attests a statement again, if this node remembers that it has or the ticket proves it.</summary>
+    internal void Repeat(ReadOnlySpan<byte> statement, ReadOnlySpan<byte> ticket)
+    {
+        var name = NameOf(statement);
+        if (Cache.HasAttested(parts.Me, name) || TicketKey.IsValid(name, ticket))
+        {
+            Attest(parts.Codec.Read(statement), again: true);
+        }
+    }
+
+    /// <summary>Attests again the statement of a message, if the line from its issuer convinces this node.</summary>
+    internal void Remind(ReadOnlySpan<byte> message, Principal? channel)
+    {
+        using var opener = new Opener(parts);
+        opener.Remind(message, channel is { } end ? parts.Codec.NumberOf(end) : -1);
+    }
+
+    /// <summary>Replays the log's record that this node attests a statement.</summary>
+    /// <returns>False if the bytes are no statement.</returns>
+    internal bool Recall(ReadOnlySpan<byte> statement)
+    {
+        var isStatement = TryRead(statement, out var text);
+        if (isStatement)
+        {
+            Attest(text, again: false);
+        }
+
+        return isStatement;
+    }
+
+    /// <summary>The statement with this text; null if it is none.</summary>
+    internal WireStatement? Parse(ReadOnlySpan<byte> statement) =>
+        TryRead(statement, out var text) ? parts.Codec.Statement(text) : null;
 
     private static List<T> Take<T>(List<T> from)
     {
@@ -147,25 +205,39 @@ public sealed class Attestations
         return all;
     }
 
-    private int Count(string name, IReadOnlySet<int> who) =>
-        attesters.TryGetValue(name, out var said) ? said.Count(who.Contains) : 0;
+    private bool TryRead(ReadOnlySpan<byte> bytes, out StatementText text)
+    {
+        var reader = new ByteReader(bytes);
+        return parts.Codec.TryRead(ref reader, out text) && reader.IsAtEnd;
+    }
 
-    private void Attest(in StatementText text)
+    // Whether a scheme's word on a party's attestation replaces the party's own message. Whoever forges the attestation chooses
+    // its verifiers, so only this node's own line from the party counts.
+    private bool StandsForParty(int scheme, in StatementText text) =>
+        text.RecordType == parts.Codec.Attestation
+        && text.Verifiers.Contains(parts.Me)
+        && (
+            IsRedeciding
+            || (
+                !IsConnectedWith(parts.Codec.PrincipalOf(text.Issuer))
+                && parts.Lines.Authentication(text.LineType, text.Issuer, parts.Me)?.Schemes.Contains(scheme) == true
+            )
+        );
+
+    private SortedSet<int> PartiesOf(in StatementText text) =>
+        [.. parts.Rules.Attested(text).SelectMany(scheme => parts.Lines.Schemes[scheme].Attesters)];
+
+    private void Attest(in StatementText text, bool again)
     {
         // Who attests in a circle would do so for ever.
-        var name = NameOf(text);
-        if (!text.CanBeAttested || !Note(parts.Me, name))
+        var name = NameOf(text.Whole);
+        if (!text.CanBeAttested || !(Cache.Add(parts.Me, name) || again))
         {
             return;
         }
 
         complete.Add(name);
-        var receivers = new SortedSet<int>();
-        foreach (var scheme in parts.Rules.Attested(text))
-        {
-            receivers.UnionWith(parts.Lines.Schemes[scheme].Attesters);
-        }
-
+        var receivers = PartiesOf(text);
         for (var i = 0; i < text.Verifiers.Count; i++)
         {
             receivers.Add(text.Verifiers[i]);
@@ -193,30 +265,5 @@ public sealed class Attestations
                 text.Whole.ToArray()
             )
         );
-    }
-
-    private bool Note(int attester, string name)
-    {
-        if (!attesters.TryGetValue(name, out var said))
-        {
-            attesters.Add(name, said = []);
-        }
-
-        if (!said.Add(attester))
-        {
-            return false;
-        }
-
-        order[attester].Enqueue(name);
-        if (order[attester].Count > parts.CacheEntries)
-        {
-            var oldest = order[attester].Dequeue();
-            if (attesters.TryGetValue(oldest, out var others) && others.Remove(attester) && others.Count == 0)
-            {
-                attesters.Remove(oldest);
-            }
-        }
-
-        return true;
     }
 }

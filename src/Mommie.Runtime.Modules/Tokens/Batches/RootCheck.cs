@@ -17,18 +17,13 @@ internal sealed class RootCheck(NotaryParts parts)
     private (UInt128, UInt128) signedDigest;
 
     /// <summary>Checks a token of a statement.</summary>
-    /// <param name="scheme">The number of its scheme.</param>
+    /// <param name="scheme">The number of its scheme, which is not attested.</param>
     /// <param name="text">The statement.</param>
     /// <param name="token">The token, with the path to the root of its batch before it where it is one over a batch.</param>
     /// <returns>Whether it is good.</returns>
     public bool IsGood(int scheme, in StatementText text, ReadOnlySpan<byte> token)
     {
         var issuer = text.Issuer;
-        if (parts.Lines.Schemes[scheme].IsAttested)
-        {
-            return parts.Attestations!.IsSaid(scheme, text);
-        }
-
         var pathLength = token.Length - parts.Lines.Schemes[scheme].Mechanism.TokenSize;
         if (pathLength == 0)
         {

@@ -9,7 +9,14 @@ namespace Mommie.Runtime.Modules.Tokens.Lines;
 /// <param name="From">By principal: whether it is an issuer.</param>
 /// <param name="To">By principal: whether it is a verifier or an auditor.</param>
 /// <param name="Schemes">Its alternatives: numbers of schemes, or <see cref="Scheme.Channel"/>.</param>
-internal sealed record Line(int? RecordType, bool[] From, bool[] To, int[] Schemes);
+internal sealed record Line(int? RecordType, bool[] From, bool[] To, int[] Schemes)
+{
+    /// <summary>Of an [Authentication] line: the alternatives that also convince an auditor without a line.</summary>
+    public int[] Evidence { get; init; } = [];
+
+    /// <summary>The line with only the signatures among those; null if there are none.</summary>
+    public Line? Signed { get; init; }
+}
 
 /// <summary>Which line of a plan concerns whom: the first of its section that matches.</summary>
 internal sealed class LineTable
@@ -23,6 +30,8 @@ internal sealed class LineTable
     private readonly Line[] nonRepudiation;
     private readonly Line[] channels;
     private readonly int[] programs;
+    private readonly HandshakeRules handshakes;
+    private readonly HashSet<int> echoed;
     private readonly Dictionary<(bool, int, int, int), Line?> first = [];
     private readonly Dictionary<(int, int), Line?[]> anyone = [];
 
@@ -33,8 +42,19 @@ internal sealed class LineTable
     public LineTable(Plan plan, PrincipalTable principals, IReadOnlyList<string> recordTypes)
     {
         var schemes = new List<Scheme>();
-        authentication = [.. plan.Authentication.Select(Read)];
+        var trust = TrustTable.Of(plan);
+        var evidence = trust.Where(entry => entry.Purpose == TrustPurpose.Evidence).ToLookup(entry => entry.Line);
+        authentication = [.. plan.Authentication.Select((line, i) => WithEvidence(Read(line), evidence[i]))];
         nonRepudiation = [.. plan.NonRepudiation.Select(Read)];
+        echoed = [.. trust.Where(entry => entry.Purpose == TrustPurpose.Echo).Select(SchemeOf)];
+        handshakes = new(plan);
+
+        // The connection keys' scheme comes last, so that the numbers of the others do not depend on the table.
+        if (trust.Any(entry => entry.Mechanism is null))
+        {
+            NumberOf(PlanTrust.ConnectionKey);
+        }
+
         channels = [.. plan.Channels.Select(c => new Line(null, Members(c.From, false), Members(c.To, false), []))];
         programs = [.. Enumerable.Range(0, principals.Count).Where(p => plan.Principals[p].Role is not null)];
         Schemes = schemes;
@@ -46,6 +66,19 @@ internal sealed class LineTable
                 Members(line.To, line.Anyone),
                 [.. line.Mechanisms.Select(NumberOf)]
             );
+
+        Line WithEvidence(Line line, IEnumerable<PlanTrust> entries)
+        {
+            var shown = entries.Select(SchemeOf).Where(s => s != Scheme.Channel).ToArray();
+            var signatures = Array.FindAll(shown, s => schemes[s].IsSignature);
+            return line with
+            {
+                Evidence = shown,
+                Signed = signatures.Length == 0 ? null : line with { Schemes = signatures },
+            };
+        }
+
+        int SchemeOf(PlanTrust entry) => NumberOf(entry.MechanismIn(plan));
 
         bool[] Members(IReadOnlyList<string> names, bool all)
         {
@@ -69,9 +102,7 @@ internal sealed class LineTable
                 return Scheme.Channel;
             }
 
-            var known = schemes.FindIndex(s =>
-                s.Mechanism.Name == use.Name && (s.Group ?? []).SequenceEqual(use.Group ?? [])
-            );
+            var known = schemes.FindIndex(s => s.Is(use));
             if (known < 0)
             {
                 known = schemes.Count;
@@ -138,32 +169,15 @@ internal sealed class LineTable
         return lines;
     }
 
-    /// <summary>
-    /// The mechanism by which one principal proves to another who it is, whatever it says: one that authenticates its statements
-    /// to the other, or theirs to it under a key that both hold, or else a signature.
-    /// </summary>
+    /// <summary>The mechanism by which one principal proves to another who it is.</summary>
     /// <param name="sender">Who proves it.</param>
     /// <param name="receiver">To whom.</param>
     /// <returns>The number of a scheme; <see cref="Scheme.Channel"/> where only a channel tells.</returns>
-    public int Identity(int sender, int receiver)
-    {
-        var there = authentication.Where(l => l.From[sender] && l.To[receiver]).SelectMany(l => l.Schemes);
-        var back = authentication
-            .Where(l => l.From[receiver] && l.To[sender])
-            .SelectMany(l => l.Schemes)
-            .Where(s => s != Scheme.Channel && Schemes[s].Mechanism.Keys is not (PlanKeys.Issuer or PlanKeys.Verifier));
-        var signed = authentication
-            .Concat(nonRepudiation)
-            .Where(l => l.From[sender])
-            .SelectMany(l => l.Schemes)
-            .Where(s => s != Scheme.Channel && Schemes[s].Mechanism.Keys == PlanKeys.Issuer);
-        return there
-            .Concat(back)
-            .Concat(signed)
-            .Where(s => s != Scheme.Channel && !Schemes[s].IsAttested)
-            .Append(Scheme.Channel)
-            .First();
-    }
+    public int Identity(int sender, int receiver) =>
+        handshakes.Find(sender, receiver) is { } use ? Schemes.First(s => s.Is(use)).Number : Scheme.Channel;
+
+    /// <summary>Whether the members of an attesting set echo each other.</summary>
+    public bool IsEchoed(int scheme) => echoed.Contains(scheme);
 
     private Line? First(bool authenticates, int recordType, int from, int to)
     {

@@ -31,6 +31,9 @@ internal sealed record Scheme(
     /// <summary>Whether tokens are signatures, which cost much to make or to check.</summary>
     public bool IsSignature => Mechanism.Keys == PlanKeys.Issuer;
 
+    /// <summary>Whether a line's mechanism is this scheme.</summary>
+    public bool Is(PlanMechanism use) => Mechanism.Name == use.Name && (Group ?? []).SequenceEqual(use.Group ?? []);
+
     /// <summary>Whether a principal has the key to check a token with.</summary>
     /// <param name="principal">The principal.</param>
     /// <param name="isReceiver">Whether it is one that the token was made for.</param>

@@ -29,16 +29,12 @@ internal sealed class TokenRules(LineTable lines)
             {
                 Add(line.Schemes[0], verifies);
             }
-            else if (!verifies)
+            else if (!text.Verifiers.Contains(receiver))
             {
                 // What convinced a verifier is the only evidence there is.
                 for (var i = 0; i < text.Verifiers.Count; i++)
                 {
-                    var verifier = text.Verifiers[i];
-                    if (
-                        verifier != text.Issuer
-                        && lines.Authentication(text.LineType, text.Issuer, verifier) is { } theirs
-                    )
+                    if (LineToVerifier(text, i) is { } theirs)
                     {
                         Add(theirs.Schemes[0], false);
                     }
@@ -76,13 +72,89 @@ internal sealed class TokenRules(LineTable lines)
 
         for (var i = 0; i < text.Verifiers.Count; i++)
         {
-            if (text.Verifiers[i] != text.Issuer)
+            found.UnionWith(LineToVerifier(text, i)?.Schemes ?? []);
+        }
+
+        // A party hears from the issuer by a line of its own, which may rely on a further party.
+        var attested = found.Where(IsAttested).ToList();
+        for (var i = 0; i < attested.Count; i++)
+        {
+            foreach (var party in lines.Schemes[attested[i]].Attesters)
             {
-                found.UnionWith(lines.Authentication(text.LineType, text.Issuer, text.Verifiers[i])?.Schemes ?? []);
+                var own = party == text.Issuer ? null : lines.Authentication(text.LineType, text.Issuer, party);
+                attested.AddRange((own?.Schemes ?? []).Where(IsAttested).Where(found.Add));
             }
         }
 
-        return [.. found.Where(s => s != Scheme.Channel && lines.Schemes[s].IsAttested)];
+        return attested;
+
+        bool IsAttested(int scheme) => scheme != Scheme.Channel && lines.Schemes[scheme].IsAttested;
+    }
+
+    /// <summary>The schemes whose tokens can convince some auditor of a statement.</summary>
+    /// <param name="text">The statement.</param>
+    /// <param name="schemes">Takes their numbers.</param>
+    public void Evidence(in StatementText text, List<int> schemes)
+    {
+        schemes.Clear();
+        FindEvidence(text);
+        foreach (var line in evidence)
+        {
+            schemes.AddRange(line?.Schemes ?? []);
+            for (var i = 0; line is null && i < text.Verifiers.Count; i++)
+            {
+                schemes.AddRange(LineToVerifier(text, i)?.Evidence ?? []);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Whether an auditor could convince the other auditors in turn, as far as it can tell. Otherwise a Byzantine node could
+    /// show it the evidence without their tokens, and its citations would never arrive. AUDIT-TRANSFER covers the lines that
+    /// it cannot check.
+    /// </summary>
+    /// <param name="text">The statement.</param>
+    /// <param name="auditor">The auditor.</param>
+    /// <param name="verified">The schemes of the tokens that it has checked.</param>
+    /// <returns>Whether it could.</returns>
+    public bool IsTransferable(in StatementText text, int auditor, List<int> verified)
+    {
+        FindEvidence(text);
+        foreach (var line in evidence)
+        {
+            var (isMet, isLacking) = (line is not null && MayBeMet(line), line is not null);
+            for (var i = 0; line is null && !isMet && i < text.Verifiers.Count; i++)
+            {
+                if (LineToVerifier(text, i) is { } theirs)
+                {
+                    (isMet, isLacking) = (MayBeMet(theirs), true);
+                }
+            }
+
+            if (isLacking && !isMet)
+            {
+                return false;
+            }
+        }
+
+        return true;
+
+        bool MayBeMet(Line line)
+        {
+            foreach (var scheme in line.Schemes)
+            {
+                if (
+                    scheme == Scheme.Channel
+                    || verified.Contains(scheme)
+                    || !lines.Schemes[scheme].CanCheck(auditor, false)
+                )
+                {
+                    return true;
+                }
+            }
+
+            return false;
+        }
     }
 
     /// <summary>Whether a principal is among those who attest a statement.</summary>
@@ -153,19 +225,15 @@ internal sealed class TokenRules(LineTable lines)
         }
 
         var verifies = text.Verifiers.Contains(auditor);
-        if (lines.NonRepudiation(text.LineType, text.Issuer, auditor) is { } line)
+        if (LineToAuditor(text, auditor) is { } line)
         {
-            return Shows(line, verifies);
+            return Shows(line.Schemes, verifies);
         }
 
         for (var i = 0; i < text.Verifiers.Count; i++)
         {
-            var verifier = text.Verifiers[i];
-            if (
-                verifier != text.Issuer
-                && lines.Authentication(text.LineType, text.Issuer, verifier) is { } theirs
-                && Shows(theirs, verifier == auditor)
-            )
+            var isOwn = text.Verifiers[i] == auditor;
+            if (LineToVerifier(text, i) is { } theirs && Shows(isOwn ? theirs.Schemes : theirs.Evidence, isOwn))
             {
                 return true;
             }
@@ -173,9 +241,9 @@ internal sealed class TokenRules(LineTable lines)
 
         return false;
 
-        bool Shows(Line by, bool isReceiver)
+        bool Shows(int[] schemes, bool isReceiver)
         {
-            foreach (var scheme in by.Schemes)
+            foreach (var scheme in schemes)
             {
                 if (
                     scheme != Scheme.Channel
@@ -191,26 +259,37 @@ internal sealed class TokenRules(LineTable lines)
         }
     }
 
+    private static bool HasOtherVerifiers(in StatementText text) =>
+        text.Verifiers.Count > (text.Verifiers.Contains(text.Issuer) ? 1 : 0);
+
+    // The issuer needs no line to itself.
+    private Line? LineToVerifier(in StatementText text, int index) =>
+        text.Verifiers[index] == text.Issuer
+            ? null
+            : lines.Authentication(text.LineType, text.Issuer, text.Verifiers[index]);
+
+    // Without a [Non-repudiation] line, the verifiers' tokens are the evidence. If there is no such token, the issuer signs the
+    // statement as if the auditor verified it.
+    private Line? LineToAuditor(in StatementText text, int auditor) =>
+        lines.NonRepudiation(text.LineType, text.Issuer, auditor)
+        ?? (HasOtherVerifiers(text) ? null : lines.Authentication(text.LineType, text.Issuer, auditor)?.Signed);
+
     // The lines by which evidence is made, each once; null where no line concerns an auditor. The issuer needs none.
     private void FindEvidence(in StatementText text)
     {
         evidence.Clear();
-        if (text.IsForAnyone)
+        if (text.IsForAnyone && HasOtherVerifiers(text))
         {
             evidence.AddRange(lines.ForAnyone(text.LineType, text.Issuer));
             return;
         }
 
-        for (var i = 0; i < text.Auditors.Count; i++)
+        for (var i = 0; i < (text.IsForAnyone ? lines.Programs.Count : text.Auditors.Count); i++)
         {
-            var auditor = text.Auditors[i];
-            if (auditor != text.Issuer)
+            var auditor = text.IsForAnyone ? lines.Programs[i] : text.Auditors[i];
+            if (auditor != text.Issuer && LineToAuditor(text, auditor) is var line && !evidence.Contains(line))
             {
-                var line = lines.NonRepudiation(text.LineType, text.Issuer, auditor);
-                if (!evidence.Contains(line))
-                {
-                    evidence.Add(line);
-                }
+                evidence.Add(line);
             }
         }
     }

@@ -1,0 +1,119 @@
+using Mommie.Runtime.Hosting.Connections;
+using Mommie.Runtime.Hosting.Delivery.Stages;
+using Mommie.Runtime.Modules.Tokens.Lines;
+using Mommie.Runtime.Modules.Tokens.Texts;
+using Mommie.Runtime.Wire;
+using Mommie.Simulation;
+using Xunit;
+using Frame = Mommie.Nodes.Tests.Chunks.Frame;
+
+namespace Mommie.Nodes.Tests.Delivery;
+
+/// <summary>No relay and no acknowledgement ends the delivery of a statement before its citations have arrived.</summary>
+public sealed class RelayedCitationTests
+{
+    private const string Signed = "[Authentication] * <-> * : ED25519; [Dissemination] K -> J : ";
+
+    [Theory]
+    [InlineData("OPTIMISTIC(j1) 1s;")]
+    [InlineData("PULL(j1) 1s;")]
+    public void A_relay_that_strips_the_citations_only_delays_them(string stages)
+    {
+        using var court = new Court(Signed + stages);
+        court.Peers.Tamper = frame => Relayed(frame, message => Strip(court, message));
+        court.Call("a", "write 1");
+        court.Call("k", "file 1 1");
+        Assert.Contains(court.Peers.Frames, frame => frame is { From: "j2", Kind: FrameKind.Accepted });
+        Assert.Equal([1], court.Drafts("j2"));
+    }
+
+    [Theory]
+    [InlineData("OPTIMISTIC(j1) 1s;")]
+    [InlineData("PULL(j1) 1s;")]
+    [InlineData("FLOOD 1s;")]
+    public void A_carrier_that_is_published_again_brings_its_new_citations_by_its_stages(string stages)
+    {
+        using var court = new Court(Signed + stages);
+        court.Call("a", "write 2");
+        court.Call("k", "file 1 1");
+        court.Call("k", "file 2 2");
+        Assert.Equal([1, 2], court.Drafts("j2"));
+        Assert.DoesNotContain(court.Peers.Frames, frame => frame is { From: "k", Kind: FrameKind.Statement });
+    }
+
+    [Fact]
+    public void A_stale_message_does_not_pass_for_the_new_one()
+    {
+        using var court = new Court(Signed + "OPTIMISTIC(j1) 1s;");
+        byte[]? first = null;
+        court.Peers.Tamper = frame => Relayed(frame, message => first ??= message);
+        court.Call("a", "write 2");
+        court.Call("k", "file 1 1");
+        court.Call("k", "file 2 2");
+        Assert.Equal([1, 2], court.Drafts("j2"));
+    }
+
+    [Fact]
+    public void An_acknowledgement_from_before_a_RETIRE_does_not_count_after_it()
+    {
+        using var court = new Court(Signed + "OPTIMISTIC(j1) 1s;");
+        court.Call("a", "write 1");
+        court.Call("k", "file 1 1");
+        var stale = court.Peers.Frames.First(frame => frame is { From: "j2", Kind: FrameKind.Accepted });
+        court.Peers.Tamper = frame => frame is { From: "j2", Kind: FrameKind.Accepted } ? stale : frame;
+        court.Call("k", "file 1 1");
+        Assert.Single(court.Peers.Frames, frame => frame is { From: "k", To: "j2", Kind: FrameKind.Statement });
+    }
+
+    [Theory]
+    [InlineData("j2", 0)]
+    [InlineData("j1", 1)]
+    public void The_name_of_a_statement_acknowledges_it_only_from_an_earlier_release(string older, int unicasts)
+    {
+        // An earlier relay drops the id, so j2 answers as an earlier verifier would.
+        using var court = new Court(Signed + "OPTIMISTIC(j1) 1s;", older);
+        court.Peers.Tamper = frame => Rewrite(frame, envelopes => envelopes.FindAll(e => e.Receivers.Length > 0));
+        court.Call("a", "write 1");
+        court.Call("k", "file 1 1");
+        Assert.Equal([1], court.Drafts("j2"));
+        Assert.Equal(unicasts, court.Peers.Frames.Count(f => f is { From: "k", To: "j2", Kind: FrameKind.Statement }));
+    }
+
+    [Theory]
+    [InlineData("A -> K, J : GROUP-HMAC-SHA256; A -> K, S : GROUP-HMAC-SHA256;")]
+    [InlineData("A -> J : ED25519; A -> S : TTP(z);")]
+    public void An_auditor_passes_on_the_evidence_for_the_next_one(string lines)
+    {
+        using var court = new Court("[Authentication] * <-> * : HMAC-SHA256; [Non-repudiation] " + lines);
+        court.Call("a", "write 1");
+        court.Call("k", "file 1 1");
+        court.Call("j1", "refer");
+        Assert.Equal([1], court.Drafts("s"));
+    }
+
+    private static Frame Relayed(Frame frame, Func<byte[], byte[]> change) =>
+        Rewrite(
+            frame,
+            all => all.ConvertAll(e => e.Receivers.Length == 0 ? e : e with { Message = change(e.Message) })
+        );
+
+    private static Frame Rewrite(Frame frame, Func<List<Envelope>, List<Envelope>> change)
+    {
+        if (
+            frame is not { From: "j1", Kind: FrameKind.Envelopes }
+            || Envelopes.Read(frame.Content) is not var (passing, all)
+        )
+            return frame;
+        var output = new FrameBuffer();
+        Envelopes.Write(output, passing, change(all));
+        return frame with { Content = output.TakeFrames()[0].Content };
+    }
+
+    private static byte[] Strip(Court court, byte[] message)
+    {
+        var plan = court.Peers.Plan;
+        var principals = new PrincipalTable(plan.Principals.Select(p => new Runtime.Principal(p.Name)));
+        var codec = new StatementCodec(principals, recordTypes: 3);
+        return SingleMessage.Read(codec, new LineTable(plan, principals, []).Schemes, message)!.Write(codec);
+    }
+}
