@@ -18,6 +18,7 @@ namespace Mommie.Runtime.Hosting.Delivery;
 internal sealed class Courier
 {
     private const int ManyReceipts = 64;
+    private const string NoAddress = ", since neither of them has an address in the plan";
 
     private readonly Principal me;
     private readonly ILoop loop;
@@ -37,6 +38,7 @@ internal sealed class Courier
     private readonly List<(Link Link, Outbox Outbox)> links = [];
     private readonly List<Link> unacknowledged = [];
     private readonly Action<Outbox, int> tooLong;
+    private readonly Func<Principal, bool> canConnect;
     private TimeSpan lastBeat;
 
     public Courier(NodeSetup setup, ILoop loop, ILoopMember node, INodeCore core, HostCounters counters)
@@ -70,6 +72,8 @@ internal sealed class Courier
 
         settled = Settled;
         tooLong = TooLong;
+        canConnect = other =>
+            setup.Plan.Principals.Any(p => p.Address is not null && (p.Name == me.Name || p.Name == other.Name));
         attestations = setup.Notary.Attestations;
         hasStages = setup.Plan.Dissemination?.Any(line => line.Stages.Count > 0) == true;
         roster = new(setup.Plan, setup.Program.RecordTypes, journal.Outboxes, setup.Notary);
@@ -352,7 +356,7 @@ internal sealed class Courier
             if (outbox.Despair(loop.Now) is { } reason)
             {
                 counters.GivenUp++;
-                HostLog.GivenUp(logger, me, outbox.Verifier, reason);
+                HostLog.GivenUp(logger, me, outbox.Verifier, canConnect(outbox.Verifier) ? reason : reason + NoAddress);
                 outbox.Link?.Close("it was given up");
                 outbox.GiveUp(reason, journal.Staging?.Release(outbox) ?? []);
 
