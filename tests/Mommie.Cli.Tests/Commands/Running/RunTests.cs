@@ -283,7 +283,7 @@ public sealed class RunOptionTests
     }
 
     [Fact]
-    public void A_connection_that_one_end_cannot_authenticate_is_refused_before_any_node_starts()
+    public void A_one_way_signature_connects_and_a_line_without_any_key_is_refused_before_any_node_starts()
     {
         using var scratch = new Scratch();
         var program = scratch.Write(
@@ -301,10 +301,13 @@ public sealed class RunOptionTests
             "signed.deploy",
             "DEPLOYMENT signed FOR Notes\n[Authentication]\n  W -> S : ED25519;\n"
         );
-        var calls = scratch.Write("Notes.calls", "w1 note\n");
-        var run = Tool.Run("run", program, "--deployment", deployment, "--calls", calls);
+        var calls = scratch.Write("Notes.calls", "w1 note\nexpect s1 noted\n");
+        Assert.Equal(ExitCode.Ok, Tool.Run("run", program, "--deployment", deployment, "--calls", calls).Code);
+
+        var plain = scratch.Write("plain.deploy", "[Authentication]\n  W -> S : Plain;\n");
+        var run = Tool.Run("run", program, "--deployment", plain, "--calls", calls, "--allow-unproved");
         Assert.Equal(ExitCode.Input, run.Code);
-        Assert.Contains("add an [Authentication] line for s1 -> w1", run.Output + run.Error);
+        Assert.Contains("has no key to authenticate its connection", run.Output + run.Error);
     }
 
     [Fact]
