@@ -80,6 +80,23 @@ type Planner =
             Text = l.Text
         }
 
+    static let trust (entry: Plans.PlanTrust) : PlannedTrust =
+        {
+            Purpose =
+                match entry.Purpose with
+                | Trust.Purpose.Handshake -> "Handshake"
+                | Trust.Purpose.Evidence -> "Evidence"
+                | Trust.Purpose.Echo -> "Echo"
+            IsNonRepudiation = entry.IsNonRepudiation
+            Line = entry.Line
+            Mechanism = defaultArg entry.Mechanism -1
+            Direction =
+                match entry.Direction with
+                | Trust.Direction.Forward -> "Forward"
+                | Trust.Direction.Backward -> "Backward"
+                | Trust.Direction.Anyone -> "Anyone"
+        }
+
     static let resolved
         isSimulated
         (program: Model.Tree.Program)
@@ -123,6 +140,7 @@ type Planner =
                     })
             Authentication = Convert.list (line isSimulated) plan.Authentication
             NonRepudiation = Convert.list (line isSimulated) plan.NonRepudiation
+            Trust = Convert.list trust plan.Trust
             Dissemination =
                 plan.Dissemination
                 |> Convert.list (fun l ->

@@ -144,6 +144,20 @@ type PlannedRole =
         Members: IReadOnlyList<string>
     }
 
+/// A mechanism that nodes trust beyond a verifier's own [Authentication] line and an auditor's own [Non-repudiation] line.
+type PlannedTrust =
+    {
+        /// `Handshake`, `Evidence` or `Echo`
+        Purpose: string
+        /// Whether `Line` indexes the plan's `NonRepudiation` rather than its `Authentication`.
+        IsNonRepudiation: bool
+        Line: int
+        /// An index in that line's `Mechanisms`, or -1 for a connection key.
+        Mechanism: int
+        /// `Forward`: the prover is in `From` and the checker in `To`. `Backward`: the reverse. `Anyone`: the prover is in `From`.
+        Direction: string
+    }
+
 /// A deployment as nodes read it: every name replaced by the principals it stands for.
 type ResolvedPlan =
     {
@@ -167,6 +181,8 @@ type ResolvedPlan =
         Batching: IReadOnlyList<PlannedBatching>
         Digests: IReadOnlyList<PlannedDigest>
         Chunking: IReadOnlyList<PlannedChunking>
+        /// The table that the proof covers. Of the handshake entries, the first that matches a prover and a checker counts.
+        Trust: IReadOnlyList<PlannedTrust>
     }
 
 /// What was found out about a deployment that is to run.

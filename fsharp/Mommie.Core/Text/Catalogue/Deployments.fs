@@ -158,8 +158,8 @@ let entries: CatalogueEntry list =
         entry
             "MOM3025"
             "unused line"
-            "No published statement matches this [Authentication] or [Non-repudiation] line. Remove it or correct its \
-             selectors."
+            "No published statement matches this [Authentication] or [Non-repudiation] line, and no handshake, \
+             evidence or attestation relies on it. Remove it or correct its selectors."
             "C -> C : HMAC-SHA256; when clients publish to replicas alone"
             "deployment.md, Selectors"
         entry
@@ -296,6 +296,14 @@ let entries: CatalogueEntry list =
             "Delivery depends on a principal that may stop, a stage that never ends, or a batch that is never sealed."
             "[Principals]\nz : Witness;  with FAULTS { W CRASH; } and [Non-repudiation] C -> * : TTP(z)"
             "obligations.md, LIVE"
+        entry
+            "MOM3113"
+            "HANDSHAKE is refuted"
+            "A possibly Byzantine principal holds the key with which a node proves who it is when it connects. It can \
+             connect in that node's name and acknowledge statements, which the node then never receives. The key is \
+             that of the first line between the two, even if no statement uses that line."
+            "[Authentication]\nR -> S : GROUP-HMAC-SHA256;  // a member of R may be Byzantine\nS -> R : ED25519"
+            "obligations.md, HANDSHAKE"
         entry
             "MOM3120"
             "undecided obligation"

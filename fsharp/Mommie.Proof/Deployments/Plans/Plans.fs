@@ -94,6 +94,18 @@ type PlanDigest =
         Hash: string
     }
 
+/// An entry of the trust table, for one direction of its line.
+type PlanTrust =
+    {
+        Purpose: Trust.Purpose
+        IsNonRepudiation: bool
+        /// an index among the plan's lines of that section
+        Line: int
+        /// an index among that line's mechanisms; None for a connection key
+        Mechanism: int option
+        Direction: Trust.Direction
+    }
+
 /// A deployment as nodes read it.
 type Plan =
     {
@@ -111,6 +123,7 @@ type Plan =
         Batching: PlanBatches list
         Digests: PlanDigest list
         Chunking: ChunkedType list
+        Trust: PlanTrust list
     }
 
 /// How long a stage lasts that says nothing of it, in microseconds.
@@ -118,36 +131,12 @@ let private stageTime = 100_000L
 
 /// Whose keys make and check the tokens of a mechanism, from its description; None where nodes have no such keys.
 let private keysOf (group: string list) (m: Mechanism) : Keys option =
-    match m.Evidence with
-    | OnChannel -> Some Keys.Channel
-    | Token(made, checks) ->
-        let holders (k: KeyDescription) = Set.ofList k.HeldBy
-        let parameters = Set.ofList made.Parameters
-
-        if
-            made = checks
-            && parameters = set [ Issuer; Verifier ]
-            && holders made = set [ Issuer; Verifier ]
-        then
-            Some Keys.Pair
-        elif made = checks && parameters = set [ Group ] && holders made = set [ Group ] then
-            Some(Keys.Group group)
-        elif
-            made = checks
-            && parameters = set [ Verifier ]
-            && holders made = set [ Issuer; Verifier ]
-        then
-            Some Keys.Verifier
-        elif
-            parameters = set [ Issuer ]
-            && holders made = set [ Issuer ]
-            && (holders checks).Contains Anyone
-        then
-            Some Keys.Issuer
-        else
-            None
-    | Attested _
-    | AttestedBySet _ -> None
+    match Trust.keying m with
+    | Some Trust.Keying.Pair -> Some Keys.Pair
+    | Some Trust.Keying.Group -> Some(Keys.Group group)
+    | Some Trust.Keying.Verifier -> Some Keys.Verifier
+    | Some Trust.Keying.Signature -> Some Keys.Issuer
+    | None -> if m.Evidence.IsOnChannel then Some Keys.Channel else None
 
 /// The number that a threshold is.
 let rec private threshold (constants: (string * string) list) (e: Mommie.Core.Syntax.Tree.Expr) : int64 option =
@@ -361,6 +350,39 @@ let rec private running (program: Program) (own: string) (role: string) =
         | Some { Parent = Some p } -> running program own p
         | _ -> own
 
+/// The trust table in the plan's indexes. A `<->` line is two lines there, and `isPlanned` says which alternatives it lists.
+let private trust (d: Deployment) (isPlanned: Use -> bool) : PlanTrust list =
+    let byLine (entries: Trust.Entry list) : PlanTrust list =
+        let line = entries.Head.Line
+        let isNonRepudiation = line.Kind = LineKind.NonRepudiation
+        let section = if isNonRepudiation then d.NonRepudiation else d.Authentication
+        let width (l: Line) : int = if l.Both then 2 else 1
+        let before = section |> List.takeWhile (fun (l, _) -> l.Ordinal <> line.Ordinal)
+        let first = before |> List.sumBy (fst >> width)
+
+        let position (index: int, _: Use) : int =
+            snd section[before.Length]
+            |> List.take index
+            |> List.filter isPlanned
+            |> List.length
+
+        [
+            for index in first .. first + width line - 1 do
+                for e in entries do
+                    if e.Alternative |> Option.forall (snd >> isPlanned) then
+                        {
+                            Purpose = e.Purpose
+                            IsNonRepudiation = isNonRepudiation
+                            Line = index
+                            Mechanism = Option.map position e.Alternative
+                            Direction = e.Direction
+                        }
+        ]
+
+    Trust.table d
+    |> List.groupBy (fun e -> e.Purpose, e.Direction, e.Alternative.IsSome, e.Line.Kind, e.Line.Ordinal)
+    |> List.collect (snd >> byLine)
+
 /// The plan of a deployment that nodes can run, with who is there. `builtIn` is as for `unsupported`. `address` gives one to a principal by its name, and `number`
 /// is what an expression of constants is worth.
 let plan
@@ -422,6 +444,9 @@ let plan
             |> List.map fst
             |> Some
 
+    let keys (group: string list) (u: Use) : Keys option =
+        keysOf group u.Mechanism |> Option.orElse (attesters named cluster.Constants u)
+
     let lines auditors (section: (Line * Use list) list) =
         [
             for l, uses in section do
@@ -434,8 +459,7 @@ let plan
                         Mechanisms =
                             uses
                             |> List.choose (fun u ->
-                                keysOf (named (l.From @ l.To)) u.Mechanism
-                                |> Option.orElse (attesters named cluster.Constants u)
+                                keys (named (l.From @ l.To)) u
                                 |> Option.map (fun k ->
                                     {
                                         Name = u.Text
@@ -485,6 +509,7 @@ let plan
             ]
         Authentication = lines false d.Authentication
         NonRepudiation = lines true d.NonRepudiation
+        Trust = trust d (keys [] >> Option.isSome)
         Dissemination =
             [
                 for l, stages in d.Dissemination do
