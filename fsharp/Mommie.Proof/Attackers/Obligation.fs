@@ -26,6 +26,7 @@ type Code =
     | Merge
     | Trust
     | Live
+    | Handshake
 
 /// Each code with its name, as the documentation of deployments writes it, and the diagnostic that says that it is refuted.
 let codes: (Code * (string * string)) list =
@@ -42,6 +43,7 @@ let codes: (Code * (string * string)) list =
         Code.Merge, ("MERGE", "MOM3110")
         Code.Trust, ("TRUST", "MOM3111")
         Code.Live, ("LIVE", "MOM3112")
+        Code.Handshake, ("HANDSHAKE", "MOM3113")
     ]
 
 let private byCode = dict codes
@@ -355,6 +357,7 @@ let issuersFor (ctx: Context) (site: Site) (code: Code) : Part =
     | Code.Cover
     | Code.Verify
     | Code.Cite
+    | Code.Handshake
     | Code.Live -> issuerPart ctx site
     | Code.Bind
     | Code.Authentic
@@ -433,6 +436,9 @@ let shownPart (site: Site) (w: Term) : Part =
         under
             (fact "given.shown" "the evidence was made for an intended verifier other than the issuer")
             (conj [ memberOf site.Verifiers w; neg (Same(w, claimed.Issuer)) ])
+
+/// That a principal is an intended verifier of a site, other than the issuer.
+let isVerifier (ctx: Context) (site: Site) (v: Term) : Formula = inSlot ctx site site.Verifiers v
 
 /// That a principal is one that a site makes an auditor, other than the issuer.
 let isAuditor (ctx: Context) (site: Site) (a: Term) : Formula = inSlot ctx site site.Auditors a
@@ -683,7 +689,7 @@ let script
         Comment = comment
         Logic = "UF"
         Sorts = [ Principal; Group; RecordType; Content ]
-        Functions = functions @ statements @ part.Functions
+        Functions = functions @ statements @ List.distinct part.Functions
         Macros = macros
         Guards = guards @ part.Guards |> List.distinctBy _.Symbol
         Assertions = assertions @ part.Assertions

@@ -75,7 +75,7 @@ let private add (guard: Guard) functions (formulas: Formula list) dimensions (s:
 let private mostClosed = 64
 
 /// The obligation with what is known of roles that have few members; None where it is about none of them.
-let narrowed (ctx: Context) (s: Script) : Script option =
+let private narrowed (ctx: Context) (s: Script) : Script option =
     let few =
         ctx.Program.Roles
         |> List.choose (fun r ->
@@ -125,6 +125,39 @@ let narrowed (ctx: Context) (s: Script) : Script option =
             let all = List.map atomSymbol names @ unnamed
             add guard (functions @ List.map constant unnamed) (distinct :: only r.Name all :: own) [] s)
         |> Some
+
+/// The obligation with the SUBSET roles that its named principals are not in; None if there are none. Plans put a principal
+/// only in its declared role and those above it (`Given.members`), and a constant of another role cannot name it (MOM3008).
+let private asDeclared (ctx: Context) (s: Script) : Script option =
+    let program, known = ctx.Program, declared s
+
+    let exclude (s: Script) (atom: Atom, own: string) : Script =
+        let isExcluded (r: Role) : bool =
+            root program r.Name = root program own && not (Given.isBelow program own r.Name)
+
+        let guard: Guard =
+            {
+                Symbol = symbol ("members.declared." + atom.Name)
+                Kind = ConfigurationLine
+                Text = $"{atom.Name} : {own}, and in no other SUBSET role"
+                Place = Some atom.Span
+            }
+
+        match List.filter isExcluded program.Roles with
+        | [] -> s
+        | roles -> add guard [] [ for r in roles -> neg (inRole r.Name (atomSymbol atom.Name)) ] [] s
+
+    ctx.Deployment.Atoms
+    |> List.filter (fun a -> known.Contains(atomSymbol a.Name))
+    |> List.choose (fun a -> a.Role |> Option.map (fun own -> a, own))
+    |> List.fold exclude s
+    |> Some
+    |> Option.filter (fun exact -> exact.Guards.Length > s.Guards.Length)
+
+/// The obligation with more and more of what is known about the members of roles. A proof uses the first that suffices.
+let narrowings (ctx: Context) (s: Script) : Script list =
+    let few = narrowed ctx s
+    List.choose id [ few; asDeclared ctx (defaultArg few s) ]
 
 /// Those of a role that an obligation has to tell apart in a cluster.
 let private told (s: Script) (names: string list) =

@@ -51,6 +51,10 @@ let questions: (Code list * (Context -> Sites.Site -> Obligation list)) list =
         [ Code.Trust; Code.Live; Code.Cover ], Nested.nested
         [ Code.Live ], Reliance.live
         [ Code.Live ], Dissemination.live
+        [ Code.Trust; Code.Bind; Code.Keys ], atIntake Bystanders.obligations
+        [ Code.Trust; Code.Authentic; Code.Bind; Code.Keys ], atIntake Echoes.obligations
+        [ Code.AuditTransfer; Code.Cover ], asIssued Holders.obligations
+        [ Code.Handshake ], asIssued Handshake.handshake
     ]
 
 /// The obligations of one site, by code.
@@ -118,7 +122,7 @@ let private aloneHere (site: Sites.Site) : Diagnostic =
 
 // Lines that match somebody, and by which nothing that the program publishes goes. What cannot be proved is not followed
 // along all its lines, so that nothing is said of them there.
-let private unused (deployment: Deployment) (obligations: Obligation list) (told: Diagnostic list) : Diagnostic list =
+let private unused (deployment: Deployment) (isTrusted: Line -> bool) (obligations: Obligation list) (told: Diagnostic list) : Diagnostic list =
     let isFollowed = obligations |> List.forall _.Unsupported.IsNone
 
     let used =
@@ -131,7 +135,8 @@ let private unused (deployment: Deployment) (obligations: Obligation list) (told
     |> List.filter (fun l ->
         isFollowed
         && not (used.Contains(l.Kind, l.Ordinal))
-        && not (told |> List.exists (fun d -> Span.same d.Span l.Span)))
+        && not (told |> List.exists (fun d -> Span.same d.Span l.Span))
+        && not (isTrusted l))
     |> List.map (fun l ->
         Diagnostic.warning
             "MOM3025"
@@ -323,7 +328,8 @@ let private proveWith
                         if List.isEmpty results then
                             unreachable
                         else
-                            unreachable @ unused deployment (List.map fst results) unreachable
+                            let isTrusted = Trusted.isTrusted ctx solver limit
+                            unreachable @ unused deployment isTrusted (List.map fst results) unreachable
                     | Whole
                     | VerdictAlone -> []
 

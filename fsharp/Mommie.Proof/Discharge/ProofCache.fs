@@ -176,14 +176,16 @@ type Bench(solver: ISolver, limit: uint32, cancel: CancellationToken) =
                 else
                     Decided(Undecided(Completion.notShown clusters), [], Map.empty, true))
 
-        match Completion.narrowed clusters.Context o.Script with
-        | Some narrowed ->
-            match ask narrowed with
-            | outcome when isRefuted outcome -> shown (), o.Script
-            // With the members that there are, it is about nobody: there is no second issuer, say.
-            | Decided(_, _, _, false) when not clusters.Instances.Value.IsEmpty ->
-                inCluster () |> Option.defaultValue NotApplicable, o.Script
-            | outcome -> outcome, narrowed
+        let settled =
+            Completion.narrowings clusters.Context o.Script
+            |> Seq.map (fun narrowed -> ask narrowed, narrowed)
+            |> Seq.tryFind (fst >> isRefuted >> not)
+
+        match settled with
+        // With the members that there are, it is about nobody: there is no second issuer, say.
+        | Some(Decided(_, _, _, false), _) when not clusters.Instances.Value.IsEmpty ->
+            inCluster () |> Option.defaultValue NotApplicable, o.Script
+        | Some result -> result
         | None -> shown (), o.Script
 
     // Whether the line of an obligation about numbers matches anything that is published.

@@ -179,22 +179,44 @@ let evidenceLines (ctx: Context) (site: Site) (issuer: Term) (auditor: Term) (ve
                 ]
     ]
 
-/// Whether a forger may choose the verifier whose token it shows. INTAKE does not test the other verifiers that a
-/// statement names, and an auditor can check a MAC whose key is not specific to one of them.
-let private isForAnyVerifier (site: Site) (line: Line) (u: Use) : bool =
-    match u.Mechanism.Evidence with
-    | Token(made, check) ->
-        line.Kind = LineKind.Authentication
-        && not site.IsSelfVerified
-        && made.Name = check.Name
-        && not (List.contains Party.Verifier check.Parameters)
-    | OnChannel
-    | Attested _
-    | AttestedBySet _ -> false
+/// Whether a forger gains by choosing the verifier whose line is the evidence. INTAKE does not test the other verifiers that
+/// a statement names, so this holds for every Evidence entry that is not sound on any line.
+let private isForAnyVerifier (ctx: Context) (site: Site) : Line -> Use -> bool =
+    let entries =
+        Trust.uses Trust.Purpose.Evidence ctx.Deployment
+        |> List.filter (snd >> Trust.isSoundSignature >> not)
+        |> List.map (fun (line, u) -> line.Kind, line.Ordinal, u.Text)
+        |> Set.ofList
+
+    fun line u -> not site.IsSelfVerified && entries.Contains(line.Kind, line.Ordinal, u.Text)
+
+/// The step of an attack in which a forger names a verifier that no PUBLISH does.
+let internal namesBystander (bystander: string) (line: Line) : string =
+    $"The forged statement names {bystander} as a verifier, although the program does not. The line `{line.Text}` then counts as evidence."
+
+/// Whether the attack works with an intended verifier, or needs a bystander.
+let private namedVerifier (site: Site) (w: Term) : Dimension =
+    {
+        Name = "named"
+        Choices =
+            [
+                { Key = "intended"; Formula = memberOf site.Verifiers w }
+                { Key = "bystander"; Formula = True }
+            ]
+    }
+
+let private withBystander (line: Line) (w: Term) (explain: Scene -> Attack) (scene: Scene) : Attack =
+    let attack = explain scene
+
+    if scene.Answers.TryFind "named" = Some "bystander" then
+        { attack with Steps = note (namesBystander (nameOf scene w) line) :: attack.Steps }
+    else
+        attack
 
 /// AUDIT-SOUND for every line under which evidence is made, if the site has auditors.
 let auditSound (ctx: Context) (site: Site) : Obligation list =
     let w = "w"
+    let isForAnyVerifier = isForAnyVerifier ctx site
 
     [
         for a in auditorsOf site do
@@ -248,7 +270,7 @@ let auditSound (ctx: Context) (site: Site) : Obligation list =
                                     honestPart claimed.Issuer
                                     honestPart a
                                     under applies way.Matches
-                                    (if isForAnyVerifier site line u then
+                                    (if isForAnyVerifier line u then
                                          given
                                              "shown"
                                              "the statement names a verifier other than the issuer"
@@ -264,7 +286,12 @@ let auditSound (ctx: Context) (site: Site) : Obligation list =
                                     rule
                                     negated (conj [ flag "convinced"; neg (published claimed) ])
                                 ]
-                                [ who ctx "auditor" a; causes way.Legs acceptances ]
+                                [
+                                    who ctx "auditor" a
+                                    causes way.Legs acceptances
+                                    if isForAnyVerifier line u then
+                                        namedVerifier site w
+                                ]
 
                         {
                             Id = identify ctx Code.AuditSound site (Some line) (u.Text + way.About + toWhom)
@@ -289,5 +316,6 @@ let auditSound (ctx: Context) (site: Site) : Obligation list =
                                         + issuer
                                         + " never published that."
                                     ])
+                                |> withBystander line w
                         }
     ]

@@ -104,7 +104,8 @@ let private fieldText (field: string) =
     | "type" -> "of another record type"
     | _ -> "with other content"
 
-let private bindOne
+/// BIND for one use of a line, where `matches` holds of the principals that `receivers` declares.
+let internal bindOne
     (ctx: Context)
     (site: Site)
     (line: Line)

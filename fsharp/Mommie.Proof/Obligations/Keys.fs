@@ -292,7 +292,8 @@ let private explain (ctx: Context) (p: Passage) (made: KeyDescription) (scene: S
 
     { Steps = steps; Mend = mend }
 
-let private keysOne (ctx: Context) (site: Site) (p: Passage) (made: KeyDescription) : Obligation =
+/// KEYS for one passage, whose tokens are made with the key `made`.
+let internal keysOne (ctx: Context) (site: Site) (p: Passage) (made: KeyDescription) : Obligation =
     let leg = p.Leg
     let u = leg.Use
     let line = leg.Line

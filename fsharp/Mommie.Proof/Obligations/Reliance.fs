@@ -23,7 +23,7 @@ let private reliance
     (u: Use)
     claim
     stopping
-    convinced
+    (ends: Part)
     matches
     (claimHolds: Formula)
     explain
@@ -44,7 +44,7 @@ let private reliance
                 [
                     sitePart ctx site
                     issuersFor ctx site code
-                    receivers ctx site convinced
+                    ends
                     under applies matches
                     under (lineGuard line) True
                     negated (neg claimHolds)
@@ -115,7 +115,7 @@ let private numbers (ctx: Context) (role: string) (threshold: Mommie.Core.Syntax
     | _ -> None
 
 // Whether a line matches anything that a site publishes.
-let private concerns (ctx: Context) (site: Site) (line: Line) (convinced: Term) (matches: Formula) : Script =
+let private concerns (ctx: Context) (site: Site) (line: Line) (ends: Part) (matches: Formula) : Script =
     script
         ctx
         false
@@ -123,7 +123,7 @@ let private concerns (ctx: Context) (site: Site) (line: Line) (convinced: Term) 
         [
             sitePart ctx site
             issuersFor ctx site Code.Trust
-            receivers ctx site convinced
+            ends
             under applies matches
             under (lineGuard line) True
             negated True
@@ -222,77 +222,81 @@ let private threshold
                 }
     }
 
+/// TRUST for one use of a line. `ends` declares the principals that `matches` mentions, among them the `convinced` one.
+let internal trustIn (ctx: Context) (site: Site) (ends: Part) (line: Line, u: Use, convinced: Term, matches: Formula) : Obligation list =
+    [
+        match u.Mechanism.Evidence with
+        | Attested parameter ->
+            match partyTerm u parameter with
+            | None -> ()
+            | Some z ->
+                let party = plain z
+
+                reliance
+                    ctx
+                    site
+                    Code.Trust
+                    line
+                    u
+                    (party + ", on which " + u.Text + " relies, is never Byzantine")
+                    false
+                    ends
+                    matches
+                    (neg (corrupt z))
+                    (fun scene ->
+                        let issuer = issuerName scene
+
+                        {
+                            Steps =
+                                [
+                                    party
+                                    + " may be corrupt: FAULTS lets it be Byzantine, and [Principals] does not declare it TRUSTED."
+                                    |> note
+                                    party
+                                    + " attests "
+                                    + statement ctx site scene
+                                    + " to an "
+                                    + (if convinced = "a" then "auditor" else "intended verifier")
+                                    + ", although "
+                                    + issuer
+                                    + " never published it."
+                                    |> forges
+                                        party
+                                        issuer
+                                        (if convinced = "a" then
+                                             "an auditor"
+                                         else
+                                             "an intended verifier")
+                                        (statement ctx site scene)
+                                    "By the line `"
+                                    + line.Text
+                                    + "` the attestation of "
+                                    + party
+                                    + " convinces: "
+                                    + issuer
+                                    + " is held to what "
+                                    + party
+                                    + " forged."
+                                    |> note
+                                ]
+                            Mend =
+                                Some(
+                                    "Name a principal that [Principals] declares TRUSTED, or use RSA: it trusts nobody."
+                                )
+                        })
+        | AttestedBySet(s, t) ->
+            match Map.tryFind s u.Arguments, Map.tryFind t u.Arguments with
+            | Some(Party(OfRole role)), Some(Integer e) ->
+                threshold ctx site line u (concerns ctx site line ends matches) role e
+            | _ -> ()
+        | OnChannel
+        | Token _ -> ()
+    ]
+
 /// TRUST for every line that relies on somebody.
 let trust (ctx: Context) (site: Site) : Obligation list =
-    [
-        for line, u, convinced, matches in parties ctx site do
-            match u.Mechanism.Evidence with
-            | Attested parameter ->
-                match partyTerm u parameter with
-                | None -> ()
-                | Some z ->
-                    let party = plain z
-
-                    reliance
-                        ctx
-                        site
-                        Code.Trust
-                        line
-                        u
-                        (party + ", on which " + u.Text + " relies, is never Byzantine")
-                        false
-                        convinced
-                        matches
-                        (neg (corrupt z))
-                        (fun scene ->
-                            let issuer = issuerName scene
-
-                            {
-                                Steps =
-                                    [
-                                        party
-                                        + " may be corrupt: FAULTS lets it be Byzantine, and [Principals] does not declare it TRUSTED."
-                                        |> note
-                                        party
-                                        + " attests "
-                                        + statement ctx site scene
-                                        + " to an "
-                                        + (if convinced = "a" then "auditor" else "intended verifier")
-                                        + ", although "
-                                        + issuer
-                                        + " never published it."
-                                        |> forges
-                                            party
-                                            issuer
-                                            (if convinced = "a" then
-                                                 "an auditor"
-                                             else
-                                                 "an intended verifier")
-                                            (statement ctx site scene)
-                                        "By the line `"
-                                        + line.Text
-                                        + "` the attestation of "
-                                        + party
-                                        + " convinces: "
-                                        + issuer
-                                        + " is held to what "
-                                        + party
-                                        + " forged."
-                                        |> note
-                                    ]
-                                Mend =
-                                    Some(
-                                        "Name a principal that [Principals] declares TRUSTED, or use RSA: it trusts nobody."
-                                    )
-                            })
-            | AttestedBySet(s, t) ->
-                match Map.tryFind s u.Arguments, Map.tryFind t u.Arguments with
-                | Some(Party(OfRole role)), Some(Integer e) ->
-                    threshold ctx site line u (concerns ctx site line convinced matches) role e
-                | _ -> ()
-            | OnChannel
-            | Token _ -> ()
-    ]
+    parties ctx site
+    |> List.collect (fun ((_, _, convinced, _) as party) -> trustIn ctx site (receivers ctx site convinced) party)
 
 /// LIVE for every line that relies on somebody.
 let live (ctx: Context) (site: Site) : Obligation list =
@@ -313,7 +317,7 @@ let live (ctx: Context) (site: Site) : Obligation list =
                         u
                         (party + ", on which " + u.Text + " relies, never stops")
                         true
-                        convinced
+                        (receivers ctx site convinced)
                         matches
                         (neg (mayStop z))
                         (fun scene ->

@@ -120,12 +120,27 @@ let private sharedTokens (ctx: Context) (site: Site) : Formula list =
                 isFirst (authOnly ctx) line claimed.Issuer claimed.Issuer claimed.Type
     ]
 
+/// That the roles in a slot have members, as they do in every plan. Otherwise `[ME, C, S]` could lack verifiers.
+let rec private inhabited (slot: SetShape) : Part =
+    match slot with
+    | RoleMembers role ->
+        let someone = symbol ("someone." + role)
+
+        join [ constant someone Principal; given $"inhabited.{role}" "every role has a member" (memberOf slot someone) ]
+    | UnionOf(a, b)
+    | IntersectionOf(a, b) -> join [ inhabited a; inhabited b ]
+    | DifferenceOf(a, _) -> inhabited a
+    | NoPrincipal
+    | EveryPrincipal
+    | Single _
+    | Unknown _ -> noPart
+
 let private transferOne
     (ctx: Context)
     (site: Site)
     (a: Term)
     (evidence: (Line * Use) option)
-    (about: string, conditions: Formula list)
+    (about: string, conditions: Formula list, unsupported: string option)
     : Obligation =
     let lines = List.map fst ctx.Deployment.NonRepudiation
 
@@ -134,10 +149,13 @@ let private transferOne
     let claim =
         $"an honest issuer that is the only verifier of its {site.Record} can convince every honest auditor"
 
+    let hasNoLine = isUncovered (List.filter (concerns ctx site) lines) claimed.Issuer a claimed.Type
+
     let matches =
         match line with
+        | Some l when l.Kind = LineKind.Authentication -> conj [ hasNoLine; isFirst [] l claimed.Issuer a claimed.Type ]
         | Some l -> isFirst lines l claimed.Issuer a claimed.Type
-        | None -> isUncovered (List.filter (concerns ctx site) lines) claimed.Issuer a claimed.Type
+        | None -> hasNoLine
 
     let parts =
         [
@@ -149,6 +167,8 @@ let private transferOne
             honestPart claimed.Issuer
             honestPart a
             under applies (conj (matches :: conditions))
+            if unsupported.IsSome then
+                inhabited site.Verifiers
             yield! Option.toList (Option.map (convinces a) evidence)
             negated (neg convinced)
         ]
@@ -163,26 +183,37 @@ let private transferOne
         Claim = claim
         Script = script ctx false [ "AUDIT-TRANSFER: " + claim ] parts [ who ctx "auditor" a ]
         Applies = Under applies.Symbol
-        Unsupported =
-            evidence
-            |> Option.filter (snd >> Keys.isBasic >> not)
-            |> Option.map (fun (_, u) -> $"not yet supported: {u.Text} for a statement that only its issuer verifies")
+        Unsupported = unsupported
         Explain = explain ctx site a evidence
     }
 
-/// Without a line for the auditor, the only evidence is the token of the issuer's own copy.
+let private notSupported (ctx: Context) (site: Site) (what: string) : string option =
+    Some
+        $"not yet supported: {what} for a statement that only its issuer verifies. \
+          Add `{site.Record}: {setName ctx.Program site.Role} -> * : ED25519;` as the first line under [Non-repudiation]."
+
+/// Without a line for the auditor, the evidence is the signature of the [Authentication] line from the issuer to it.
 let private transferUncovered (ctx: Context) (site: Site) (a: Term) : Obligation list =
-    match sharedTokens ctx site with
-    | [] -> [ transferOne ctx site a None ("", []) ]
-    | shared ->
+    let signed =
         [
-            transferOne ctx site a None ("", [ neg (disj shared) ])
-            { transferOne ctx site a None ("by the issuer's own token", [ disj shared ]) with
-                Unsupported =
-                    Some
-                        "not yet supported: an [Authentication] token as evidence for a statement that only its issuer verifies"
-            }
+            for line, uses in authLines ctx do
+                if concerns ctx site line && Trust.keying uses.Head.Mechanism = Some Trust.Keying.Signature then
+                    line, uses.Head
         ]
+
+    let isUnsigned = [ for line, _ in signed -> neg (isFirst [] line claimed.Issuer a claimed.Type) ]
+    let isShared = disj (sharedTokens ctx site)
+
+    [
+        for line, u in signed do
+            transferOne ctx site a (Some(line, u)) (u.Text, [], None)
+
+        transferOne ctx site a None ("", neg isShared :: isUnsigned, None)
+
+        if isShared <> False then
+            let reason = notSupported ctx site "an [Authentication] token as evidence"
+            transferOne ctx site a None ("by the issuer's own token", isShared :: isUnsigned, reason)
+    ]
 
 /// Whether a NODE that the issuer may run cites the site's record type.
 let private isCitedByIssuer (ctx: Context) (site: Site) : bool =
@@ -199,6 +230,8 @@ let transfer (ctx: Context) (site: Site) : Obligation list =
 
                 for line, uses in ctx.Deployment.NonRepudiation do
                     if concerns ctx site line then
-                        transferOne ctx (selfVerified site) a (Some(line, uses.Head)) (uses.Head.Text, [])
+                        let u = uses.Head
+                        let reason = if Keys.isBasic u then None else notSupported ctx site u.Text
+                        transferOne ctx (selfVerified site) a (Some(line, u)) (u.Text, [], reason)
     ]
     |> List.map marked

@@ -16,7 +16,7 @@ open Mommie.Proof.Authenticity
 let private convinced = flag "convinced"
 
 /// The rules by which an auditor is convinced of what a verifier accepted, and what to say when it is not.
-type private Showing =
+type internal Showing =
     {
         Rules: Part
         Matches: Formula
@@ -131,7 +131,8 @@ let private byToken (ctx: Context) (line: Line) (u: Use) (a: Term) (v: Term) (ma
 
 let private matches' (l: Line) (from: Term) (to': Term) (t: Term) = matches l from to' t
 
-let private byParty
+/// The ways in which the attestation of `z` that `v` accepted reaches the auditor `a`.
+let internal byParty
     (ctx: Context)
     (site: Site)
     (line: Line)
@@ -344,13 +345,108 @@ let private apartFromSigned
             }
         ]
 
+/// AUDIT-TRANSFER for one showing, from the holder `v` to the auditor `a`. `holder` declares `v`, `named` says whom the
+/// statement names, and `suffix` distinguishes the id.
+let internal transferOne (ctx: Context) (site: Site) (claim: string, suffix: string) (holder: Part, named: Part) (a: Term) (line: Line, u: Use) (showing: Showing) : Obligation =
+    let v = "v"
+
+    let s =
+        script
+            ctx
+            false
+            [ "AUDIT-TRANSFER: " + claim; line.Text + showing.About ]
+            [
+                sitePart ctx site
+                issuersFor ctx site Code.AuditTransfer
+                holder
+                auditorPart ctx site a
+                constant "accepted" "Bool"
+                constant "convinced" "Bool"
+                honestPart v
+                honestPart a
+                under applies showing.Matches
+                named
+                (if showing.OnlyByLies then
+                     noPart
+                 else
+                     given
+                         "auditable"
+                         "the verifier has accepted the statement as auditable"
+                         (flag "accepted"))
+                showing.Rules
+                negated (
+                    if showing.OnlyByLies then
+                        conj [ flag "accepted"; neg convinced ]
+                    else
+                        neg convinced
+                )
+            ]
+            ([ who ctx "verifier" v; who ctx "auditor" a ] @ showing.Choices)
+
+    {
+        Id = identify ctx Code.AuditTransfer site (Some line) (u.Text + showing.About + suffix)
+        Code = Code.AuditTransfer
+        Site = site
+        Line = Some line
+        Place = Some u.Span
+        About = u.Text
+        Claim = claim
+        Script = s
+        Applies = Under applies.Symbol
+        Unsupported = showing.Unsupported
+        Explain =
+            fun scene ->
+                let issuer = issuerName scene
+                let verifier = nameOf scene v
+                let auditor = nameOf scene a
+
+                {
+                    Steps =
+                        [
+                            issuer
+                            + " publishes "
+                            + statement ctx site scene
+                            + "; "
+                            + issuer
+                            + " may be corrupt or not."
+                            |> sends issuer verifier (statement ctx site scene)
+                        ]
+                        @ showing.Why scene issuer verifier auditor
+                    Mend =
+                        (match u.Mechanism.Evidence with
+                         | Attested _ ->
+                             Some(
+                                 "Name a principal that [Principals] declares TRUSTED, and give it lines of HMAC-SHA256, or use RSA: it trusts nobody."
+                             )
+                         | OnChannel
+                         | Token _
+                         | AttestedBySet _ ->
+                             Some(
+                                 "Add `"
+                                 + setName ctx.Program site.Role
+                                 + " -> * : RSA;` under [Non-repudiation]: anyone can check a signature."
+                             ))
+                }
+    }
+
 /// AUDIT-TRANSFER for every line under which evidence is made, if the site has auditors. Nothing is assumed of the issuer.
 let auditTransfer (ctx: Context) (site: Site) : Obligation list =
     let v = "v"
 
+    let claim =
+        "what an honest verifier has accepted as auditable "
+        + site.Record
+        + " convinces every honest auditor that is shown it, even when the issuer is corrupt"
+
     [
         for a in auditorsOf site do
             let toWhom = if a = Outsider then " to anyone" else ""
+
+            let named =
+                given
+                    "intended"
+                    "the statement names the verifier and the auditor; the auditor is another than the verifier"
+                    (conj [ inGroup v claimed.Verifiers; inGroup a claimed.Auditors; neg (Same(a, v)) ])
 
             for line, uses, matches in evidenceLines ctx site claimed.Issuer a v claimed.Type do
                 for u in uses do
@@ -366,96 +462,5 @@ let auditTransfer (ctx: Context) (site: Site) : Obligation list =
                         | OnItself
                         | InCircle _ -> byToken ctx line u a v matches |> apartFromSigned ctx site (line, uses) u v
 
-                    for showing in showings do
-                        let claim =
-                            "what an honest verifier has accepted as auditable "
-                            + site.Record
-                            + " convinces every honest auditor that is shown it, even when the issuer is corrupt"
-
-                        let s =
-                            script
-                                ctx
-                                false
-                                [ "AUDIT-TRANSFER: " + claim; line.Text + showing.About ]
-                                [
-                                    sitePart ctx site
-                                    issuersFor ctx site Code.AuditTransfer
-                                    verifierPart ctx site v
-                                    auditorPart ctx site a
-                                    constant "accepted" "Bool"
-                                    constant "convinced" "Bool"
-                                    honestPart v
-                                    honestPart a
-                                    under applies showing.Matches
-                                    given
-                                        "intended"
-                                        "the statement names the verifier and the auditor; the auditor is another than the verifier"
-                                        (conj
-                                            [
-                                                inGroup v claimed.Verifiers
-                                                inGroup a claimed.Auditors
-                                                neg (Same(a, v))
-                                            ])
-                                    (if showing.OnlyByLies then
-                                         noPart
-                                     else
-                                         given
-                                             "auditable"
-                                             "the verifier has accepted the statement as auditable"
-                                             (flag "accepted"))
-                                    showing.Rules
-                                    negated (
-                                        if showing.OnlyByLies then
-                                            conj [ flag "accepted"; neg convinced ]
-                                        else
-                                            neg convinced
-                                    )
-                                ]
-                                ([ who ctx "verifier" v; who ctx "auditor" a ] @ showing.Choices)
-
-                        {
-                            Id = identify ctx Code.AuditTransfer site (Some line) (u.Text + showing.About + toWhom)
-                            Code = Code.AuditTransfer
-                            Site = site
-                            Line = Some line
-                            Place = Some u.Span
-                            About = u.Text
-                            Claim = claim
-                            Script = s
-                            Applies = Under applies.Symbol
-                            Unsupported = showing.Unsupported
-                            Explain =
-                                fun scene ->
-                                    let issuer = issuerName scene
-                                    let verifier = nameOf scene v
-                                    let auditor = nameOf scene a
-
-                                    {
-                                        Steps =
-                                            [
-                                                issuer
-                                                + " publishes "
-                                                + statement ctx site scene
-                                                + "; "
-                                                + issuer
-                                                + " may be corrupt or not."
-                                                |> sends issuer verifier (statement ctx site scene)
-                                            ]
-                                            @ showing.Why scene issuer verifier auditor
-                                        Mend =
-                                            (match u.Mechanism.Evidence with
-                                             | Attested _ ->
-                                                 Some(
-                                                     "Name a principal that [Principals] declares TRUSTED, and give it lines of HMAC-SHA256, or use RSA: it trusts nobody."
-                                                 )
-                                             | OnChannel
-                                             | Token _
-                                             | AttestedBySet _ ->
-                                                 Some(
-                                                     "Add `"
-                                                     + setName ctx.Program site.Role
-                                                     + " -> * : RSA;` under [Non-repudiation]: anyone can check a signature."
-                                                 ))
-                                    }
-                        }
+                    yield! showings |> List.map (transferOne ctx site (claim, toWhom) (verifierPart ctx site v, named) a (line, u))
     ]

@@ -9,8 +9,8 @@ open Mommie.Proof.Tests.Oracle.Tokens
 
 // ---- KEYS: who holds a key that should not, and what one key lets be mistaken
 
-// Whether a liar holds the key of a leg, or another's word under it, or from elsewhere, can be read as the signer's.
-let private keyFails w (tokens: Tokens) liars hearer attests (l, u: Use) signer receiver (claims: Payload list) =
+/// Whether a liar holds the key of a leg, or another's word under it, or from elsewhere, can be read as the signer's.
+let keyFails w (tokens: Tokens) liars hearer attests (l, u: Use) signer receiver (claims: Payload list) =
     match u.Mechanism.Evidence with
     | Token(mk, ck) ->
         List.contains Anyone mk.HeldBy
@@ -111,14 +111,18 @@ let convincedOfForged w (tokens: Tokens) liars (s: Site) i (v, a) =
                    && legAccepts w tokens liars ByProgram l u v p p
                | _ -> useAccepts w tokens liars (l, u) a p p))
 
-/// The same for any verifier that a forger names, where an auditor checks a MAC whose key is not specific to that verifier.
+/// The same for any verifier that a forger names, by a key that is not specific to that verifier or by an attestation.
 let convincedViaAnyVerifier (w: World) (tokens: Tokens) (liars: Set<string>) (s: Site) (i: string) (a: string) : bool =
     let isForged (v: string) (l: Line, u: Use) : bool =
         match u.Mechanism.Evidence with
-        | Token(mk, ck) when mk.Name = ck.Name && not (List.contains Verifier ck.Parameters) ->
+        | Token(_, ck) when not (List.contains Verifier ck.Parameters) ->
             mayHold w u l ck false i v a
             && tokens.Targets s i
                |> List.exists (fun p -> List.contains a p.A && legAccepts w tokens liars ByProgram l u v p p)
+        | Attested _
+        | AttestedBySet _ ->
+            tokens.Targets s i
+            |> List.exists (fun p -> List.contains a p.A && useAccepts w tokens liars (l, u) a p p)
         | _ -> false
 
     (w.Evidence i a s.Record).IsNone
@@ -127,7 +131,8 @@ let convincedViaAnyVerifier (w: World) (tokens: Tokens) (liars: Set<string>) (s:
 
 // ---- AUDIT-TRANSFER: what a verifier holds and an auditor does not believe
 
-let private attestationStays (w: World) (tokens: Tokens) liars (s: Site) i v a (z: End) =
+/// Whether the attestation of `z` that `v` accepted need not reach the auditor `a`.
+let attestationStays (w: World) (tokens: Tokens) liars (s: Site) i v a (z: End) =
     let via = Option.toList z.Party
 
     let from receiver =

@@ -31,7 +31,14 @@ let private codes (w: World) : Set<string> =
         Delivery.judge admitted
         |> List.filter (fun code -> code = "BIND" || code = "TRUST")
 
-    Set.ofList (Delivery.judge w @ Stages.judge w @ Counting.judge admitted @ unsound @ forged)
+    let trusted =
+        liars
+        |> List.collect (fun liars ->
+            Impostors.judge issued liars
+            @ UnusedLines.judge admitted tokens liars
+            @ Onward.judge issued tokens liars)
+
+    Set.ofList (trusted @ Delivery.judge w @ Stages.judge w @ Counting.judge admitted @ unsound @ forged)
 
 /// The worlds that a deployment can be in. Where lines rest on the word of a set, it is that of some honest member, whichever
 /// that is: each in turn.

@@ -120,6 +120,13 @@ let isTransferable (mechanism: Mechanism) : bool =
     | Attested _
     | AttestedBySet _ -> true
 
+/// Whether a use is a signature that is sound as evidence on any line, by its description alone. Only the issuer holds the
+/// key (KEYS), and a token fits one payload (BIND), so a token for an honest issuer's statement shows that it was published.
+let isSoundSignature (u: Use) : bool =
+    keying u.Mechanism = Some Keying.Signature
+    && u.Mechanism.Covers.Count = allCovers.Length
+    && hashOf u |> Option.forall (fun hash -> hashes.TryFind hash = Some true)
+
 let private compute (d: Deployment) : Entry list =
     handshakes d
     @ rows Purpose.Evidence Direction.Forward isTransferable d.Authentication

@@ -1,0 +1,113 @@
+/// Evidence that does not come from a verifier: an auditor passes it on, or the issuer is its own only verifier.
+module Mommie.Proof.Tests.EvidenceTests
+
+open Expecto
+open Mommie.Proof.Results
+open Mommie.Proof.Tests.Support
+open Mommie.Proof.Tests.TrustTests
+
+/// A bank verifies invoices, and brokers and underwriters audit them. The role `citer` cites them to the underwriters.
+let private invoicing (faults: string) (citer: string) : string =
+    $"""PROGRAM Invoicing
+ROLE Seller S;
+ROLE Bank B;
+ROLE Broker K;
+ROLE Underwriter U;
+FAULTS {{ {faults} }}
+RECORD Invoice {{ }}
+RECORD Claim {{ }}
+NODE Seller IN S {{ INPUT bill(); TRANSITION Bill ON bill() @@{{ PUBLISH [ME, B, K UNION U] Invoice(); @@}} }}
+NODE {citer} {{
+  INPUT file();
+  TRANSITION File ON file() @@{{ PUBLISH [ME, U, NOONE] Claim() CITING [_, _, U] Invoice; @@}}
+}}
+"""
+
+let private holds (name: string) (faults: string) (before: string) (evidence: string) (codes: string list) : Test =
+    let section = if evidence = "" then "" else $"[Non-repudiation] {evidence}"
+    let text = $"[Principals] z : TRUSTED; [Authentication] {before} * <-> * : HMAC-SHA256; {section}"
+    expects name (invoicing faults "Broker IN K") text codes
+
+let private holders: Test list =
+    let groups = "S -> B, K : GROUP-HMAC-SHA256; S -> B, U : GROUP-HMAC-SHA256;"
+    let transfer = [ "AUDIT-TRANSFER" ]
+    let own = "S -> K : RSA;"
+
+    [
+        holds "an unchecked MAC arrives if nobody is Byzantine" "" "" groups []
+        holds "a Byzantine node spoils a MAC that the holder cannot check" "K BYZANTINE;" "" $"{own} S -> B, U : GROUP-HMAC-SHA256;" transfer
+        holds "the holder checks the other line's signature" "S BYZANTINE; B BYZANTINE;" "" $"{own} S -> U : ED25519;" []
+        holds "the holder checks the other line's attestation" "S BYZANTINE;" "" $"{own} S -> U : TTP(z);" []
+        holds "a Byzantine issuer names a verifier with a pairwise MAC" "S BYZANTINE;" "S -> B : RSA;" own transfer
+        holds "an honest issuer names only its signed verifiers" "B BYZANTINE;" "S -> B : RSA;" own []
+        holds "the signature that convinced the holder convinces the next" "S BYZANTINE;" "S -> B : RSA;" "" []
+
+        expects
+            "an auditor that cites nothing needs no other key"
+            (invoicing "K BYZANTINE;" "Bank IN B")
+            $"[Authentication] * <-> * : HMAC-SHA256; [Non-repudiation] {own} S -> B, U : GROUP-HMAC-SHA256;"
+            []
+
+        expects
+            "an auditor needs a line from every other auditor's party"
+            (invoicing "" "Broker IN K")
+            $"[Principals] z : TRUSTED; [Authentication] S, B, K -> * : HMAC-SHA256; z -> B, U : HMAC-SHA256; [Non-repudiation] {own} S -> U : TTP(z);"
+            [ "COVER" ]
+    ]
+
+/// A voter publishes its vote to these verifiers, and later cites it.
+let private voting (verifiers: string) : string =
+    $"""PROGRAM Voting
+ROLE Voter V;
+ROLE Observer O;
+FAULTS {{ V BYZANTINE; }}
+RECORD Vote {{ }}
+RECORD Tally {{ }}
+NODE Voter IN V {{
+  INPUT vote(Voter leader);
+  INPUT count();
+  TRANSITION Cast ON vote(leader) @@{{ PUBLISH [ME, {verifiers}, V] Vote(); @@}}
+  TRANSITION Count ON count() @@{{ PUBLISH [ME, V, NOONE] Tally() CITING [_, _, V] Vote; @@}}
+}}
+"""
+
+let private selfVerified: Test list =
+    let honest (verifiers: string) : string = (voting verifiers).Replace("V BYZANTINE;", "")
+    let grouped = "[Authentication] * -> * : GROUP-HMAC-SHA256;"
+
+    [
+        for verifiers in [ "O"; "leader"; "ME" ] do
+            expects $"signing everything is proved for [ME, {verifiers}, V]" (voting verifiers) "[Authentication] * -> * : ED25519;" []
+
+        expects "a pairwise MAC is still no evidence" (voting "ME") "[Authentication] * -> * : HMAC-SHA256, ED25519;" [ "AUDIT-TRANSFER" ]
+
+        expects
+            "a forger names only the issuer, and uses a weak signature"
+            (voting "ME")
+            "MECHANISM WEAK = SIGNATURE(SHA-1); [Authentication] Vote: V -> V : WEAK; * -> * : ED25519;"
+            [ "BIND" ]
+
+        expects "a group MAC is proved if the issuer cannot be the only verifier" (honest "O") grouped []
+
+        test "otherwise it is undecided, and the message suggests a line" {
+            let r = verify (honest "leader") grouped
+            Expect.equal (r.Findings |> List.map _.Code) [ "MOM3122" ] (describe r)
+            Expect.stringContains r.Findings.Head.Message "`Vote: V -> * : ED25519;` as the first line under [Non-repudiation]" "the advice"
+        }
+    ]
+
+let private subsets: Test list =
+    let text =
+        (invoicing "T BYZANTINE;" "Bank IN B").Replace("ROLE Broker K;", "ROLE Broker K; ROLE Trainee T SUBSET OF B;")
+
+    let notary (role: string) : string =
+        $"[Principals] n : {role}; [Authentication] * <-> * : HMAC-SHA256; [Non-repudiation] S -> * : TTP(n);"
+
+    [
+        expects "a named principal is in no SUBSET role below its own" text (notary "Bank") []
+        expects "a principal declared with the SUBSET role may be Byzantine" text (notary "Trainee") [ "AUDIT-SOUND"; "AUDIT-TRANSFER"; "LIVE"; "TRUST" ]
+    ]
+
+[<Tests>]
+let tests: Test =
+    testList "evidence" [ testList "holders" holders; testList "self-verified" selfVerified; testList "subsets" subsets ]
