@@ -122,7 +122,12 @@ let private aloneHere (site: Sites.Site) : Diagnostic =
 
 // Lines that match somebody, and by which nothing that the program publishes goes. What cannot be proved is not followed
 // along all its lines, so that nothing is said of them there.
-let private unused (deployment: Deployment) (isTrusted: Line -> bool) (obligations: Obligation list) (told: Diagnostic list) : Diagnostic list =
+let private unused
+    (deployment: Deployment)
+    (isTrusted: Line -> bool)
+    (obligations: Obligation list)
+    (told: Diagnostic list)
+    : Diagnostic list =
     let isFollowed = obligations |> List.forall _.Unsupported.IsNone
 
     let used =

@@ -18,7 +18,9 @@ let isTrusted (ctx: Context) (solver: ISolver) (limit: uint32) : Line -> bool =
         List.map ofRoute (Bystanders.routes ctx site) @ Echoes.conditions ctx site
 
     let sites =
-        [ for site in Sites.ofProgram ctx.Program -> site, lazy (forStatements (Sites.atIntake site)) ]
+        [
+            for site in Sites.ofProgram ctx.Program -> site, lazy (forStatements (Sites.atIntake site))
+        ]
 
     let isPossible (site: Sites.Site) (parts: Part, condition: Formula) : bool =
         let s =

@@ -200,7 +200,10 @@ let private namedVerifier (site: Site) (w: Term) : Dimension =
         Name = "named"
         Choices =
             [
-                { Key = "intended"; Formula = memberOf site.Verifiers w }
+                {
+                    Key = "intended"
+                    Formula = memberOf site.Verifiers w
+                }
                 { Key = "bystander"; Formula = True }
             ]
     }
@@ -209,7 +212,9 @@ let private withBystander (line: Line) (w: Term) (explain: Scene -> Attack) (sce
     let attack = explain scene
 
     if scene.Answers.TryFind "named" = Some "bystander" then
-        { attack with Steps = note (namesBystander (nameOf scene w) line) :: attack.Steps }
+        { attack with
+            Steps = note (namesBystander (nameOf scene w) line) :: attack.Steps
+        }
     else
         attack
 

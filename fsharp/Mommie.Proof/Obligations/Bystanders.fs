@@ -21,12 +21,18 @@ let ends (ctx: Context) (site: Site) : Part =
         [
             auditorPart ctx site auditor
             constant bystander Principal
-            given "intended" "an auditor is convinced of nothing that it may not audit" (inGroup auditor claimed.Auditors)
+            given
+                "intended"
+                "an auditor is convinced of nothing that it may not audit"
+                (inGroup auditor claimed.Auditors)
         ]
 
 /// That an attestation of a party can reach a principal.
 let hears (ctx: Context) (party: Term) (receiver: Term) : Formula =
-    disj (Same(party, receiver) :: [ for l in authOnly ctx -> matches l party receiver claimed.Type ])
+    disj (
+        Same(party, receiver)
+        :: [ for l in authOnly ctx -> matches l party receiver claimed.Type ]
+    )
 
 /// The route to the auditor for each Evidence entry that concerns the site. The other obligations cover intended verifiers.
 /// A forger that names only the issuer gets the signature on the line to the auditor, which is then the bystander.
@@ -50,6 +56,8 @@ let routes (ctx: Context) (site: Site) : Hop list =
                             ]
 
                     match partyOf u with
+                    // A set whose threshold is not below its size convinces without any attestation.
+                    | Some _ when u.Mechanism.Evidence.IsAttestedBySet -> outermost ctx auditor line u isNamed
                     | Some party -> outermost ctx auditor line u (conj [ isNamed; hears ctx party auditor ])
                     | None -> outermost ctx bystander line u isNamed
     ]
@@ -91,8 +99,7 @@ let ofHop (ctx: Context) (site: Site) (ends: Part) (believer: Term) (hop: Hop) :
         | Some(check, shared) when believer <> hop.Receiver -> canHold ctx leg shared check believer
         | _ -> True
 
-    let matches =
-        conj [ hop.Matches; neg (Same(hop.Speaker, hop.Receiver)); isChecked ]
+    let matches = conj [ hop.Matches; neg (Same(hop.Speaker, hop.Receiver)); isChecked ]
 
     let passage: Keys.Passage =
         {

@@ -96,7 +96,12 @@ let private echoes (ctx: Context) (site: Site) : Echo list =
                         Threshold = threshold
                         Reliance = r
                         Matches =
-                            conj [ r.Hop.Matches; isFirst [] line speaker named claimed.Type; neg (Same(named, speaker)) ]
+                            conj
+                                [
+                                    r.Hop.Matches
+                                    isFirst [] line speaker named claimed.Type
+                                    neg (Same(named, speaker))
+                                ]
                     }
     ]
 
@@ -159,16 +164,29 @@ let private threshold (ctx: Context) (site: Site) (e: Echo) (role: string) : Obl
         $"the Byzantine members of {set} alone cannot make a party echo {site.Record} under {e.Use.Text}"
 
     let isHeard =
-        conj [ selected [ e.Set ] sender; neg (Same(sender, party)); Bystanders.hears ctx sender party ]
+        conj
+            [
+                selected [ e.Set ] sender
+                neg (Same(sender, party))
+                Bystanders.hears ctx sender party
+            ]
 
     let concerned =
-        [ constant sender Principal; under applies (conj [ includesParty e; isHeard ]); negated True ]
+        [
+            constant sender Principal
+            under applies (conj [ includesParty e; isHeard ])
+            negated True
+        ]
         |> obligation ctx site e Code.Trust claim
 
     let functions, guards, assertions = Arithmetic.basis ctx
 
     let part =
-        join [ under (lineGuard e.Line) True; negated (neg (outnumbers ctx role e.Threshold)) ]
+        join
+            [
+                under (lineGuard e.Line) True
+                negated (neg (outnumbers ctx role e.Threshold))
+            ]
 
     let explain (_: Scene) : Attack =
         {
@@ -215,7 +233,13 @@ let private hops (ctx: Context) (site: Site) (e: Echo) : Hop list =
         { outermost ctx receiver line u isTaken with
             Speaker = speaker
             Origin = origin
-            Parts = join [ constant sender Principal; constant receiver Principal; honestPart claimed.Issuer ]
+            Parts =
+                join
+                    [
+                        constant sender Principal
+                        constant receiver Principal
+                        honestPart claimed.Issuer
+                    ]
         }
 
     [
@@ -231,7 +255,12 @@ let private hops (ctx: Context) (site: Site) (e: Echo) : Hop list =
 let private authentic (ctx: Context) (site: Site) (e: Echo) (hop: Hop) : Obligation =
     let leg = Bystanders.legOf hop
     let acceptance = acceptance ctx leg
-    let said = if hop.Origin = Attests then attested claimed else published claimed
+
+    let said =
+        if hop.Origin = Attests then
+            attested claimed
+        else
+            published claimed
 
     let claim =
         $"an honest member of {e.Use.Text} accepts {site.Record}, or its attestation, by {hop.Use.Text} only if an honest sender said it"
@@ -274,7 +303,8 @@ let private authentic (ctx: Context) (site: Site) (e: Echo) (hop: Hop) : Obligat
 
 let private ofHop (ctx: Context) (site: Site) (e: Echo) (hop: Hop) : Obligation list =
     if Keys.isBasic hop.Use then
-        authentic ctx site e hop :: Bystanders.ofHop ctx site e.Reliance.Ends receiver hop
+        authentic ctx site e hop
+        :: Bystanders.ofHop ctx site e.Reliance.Ends receiver hop
     else
         let what = $"members of {e.Use.Text} that rely on {hop.Use.Text}"
         [ unsupported ctx site e what [ hop.Parts; under applies hop.Matches ] ]
@@ -293,8 +323,12 @@ let private indirect (ctx: Context) (site: Site) (sets: Who list) (e: Echo) : Ob
     match List.filter overlaps sets with
     | [] -> []
     | others ->
-        let condition = conj [ e.Matches; selected others party; neg (selected [ e.Set ] party) ]
-        [ unsupported ctx site e $"{e.Use.Text} beside another set that overlaps it" [ under applies condition ] ]
+        let condition =
+            conj [ e.Matches; selected others party; neg (selected [ e.Set ] party) ]
+
+        [
+            unsupported ctx site e $"{e.Use.Text} beside another set that overlaps it" [ under applies condition ]
+        ]
 
 let private direct (ctx: Context) (site: Site) (e: Echo) : Obligation list =
     match e.Set with
@@ -303,9 +337,14 @@ let private direct (ctx: Context) (site: Site) (e: Echo) : Obligation list =
     | OfRole role when e.Reliance.Hop.Speaker = claimed.Issuer ->
         threshold ctx site e role :: List.collect (ofHop ctx site e) (hops ctx site e)
     | OfRole _ ->
-        let what = $"{e.Use.Text} on a line from a party whose attestations another party attests"
+        let what =
+            $"{e.Use.Text} on a line from a party whose attestations another party attests"
+
         [ unsupported ctx site e what [ under applies (includesParty e) ] ]
-    | _ -> [ unsupported ctx site e $"{e.Use.Text}, whose set is not a role" [ under applies (includesParty e) ] ]
+    | _ ->
+        [
+            unsupported ctx site e $"{e.Use.Text}, whose set is not a role" [ under applies (includesParty e) ]
+        ]
 
 /// TRUST, AUTHENTIC, BIND and KEYS for every set that can include a party on which the site relies. Together they give, by
 /// induction on the order of attestations, that an honest member attests only what an honest issuer has published.

@@ -59,7 +59,11 @@ let private links (line: Line) (direction: Trust.Direction) : Formula =
         | Trust.Direction.Backward -> conj [ selected from checker; selected to' prover ]
         | Trust.Direction.Anyone -> selected from prover
 
-    disj [ oneWay line.From line.To; (if line.Both then oneWay line.To line.From else False) ]
+    disj
+        [
+            oneWay line.From line.To
+            (if line.Both then oneWay line.To line.From else False)
+        ]
 
 /// That the first entry to match the prover and the checker is one of these, and that the two use no certificates instead.
 let private isChosen (ctx: Context) (isAmong: Trust.Entry -> bool) : Formula =
@@ -67,7 +71,12 @@ let private isChosen (ctx: Context) (isAmong: Trust.Entry -> bool) : Formula =
 
     let isFirst (index: int) (entry: Trust.Entry) : Formula =
         let earlier = List.take index entries |> List.filter (isAmong >> not)
-        conj [ links entry.Line entry.Direction; neg (disj [ for e in earlier -> links e.Line e.Direction ]) ]
+
+        conj
+            [
+                links entry.Line entry.Direction
+                neg (disj [ for e in earlier -> links e.Line e.Direction ])
+            ]
 
     let channels =
         [
@@ -76,7 +85,16 @@ let private isChosen (ctx: Context) (isAmong: Trust.Entry -> bool) : Formula =
                 links line Trust.Direction.Backward
         ]
 
-    conj [ disj [ for index, e in List.indexed entries do if isAmong e then isFirst index e ]; neg (disj channels) ]
+    conj
+        [
+            disj
+                [
+                    for index, e in List.indexed entries do
+                        if isAmong e then
+                            isFirst index e
+                ]
+            neg (disj channels)
+        ]
 
 /// That the prover and the checker are the ends of a connection, in either order.
 let private connects (c: Connection) : Formula =
@@ -86,7 +104,11 @@ let private connects (c: Connection) : Formula =
         [
             c.Matches
             neg (Same(prover, checker))
-            disj [ conj [ Same(prover, one); Same(checker, other) ]; conj [ Same(prover, other); Same(checker, one) ] ]
+            disj
+                [
+                    conj [ Same(prover, one); Same(checker, other) ]
+                    conj [ Same(prover, other); Same(checker, one) ]
+                ]
         ]
 
 /// The conditions under which the handshake of a site's hop uses a line, each with its declarations.
@@ -160,11 +182,23 @@ let private handshakeOne (ctx: Context) (site: Site) (leg: Leg, key: KeyDescript
     let direction: Dimension =
         {
             Name = "direction"
-            Choices = [ { Key = "receiver"; Formula = Same(prover, snd c.Ends) } ]
+            Choices =
+                [
+                    {
+                        Key = "receiver"
+                        Formula = Same(prover, snd c.Ends)
+                    }
+                ]
         }
 
     {
-        Id = identify ctx Code.Handshake site (Some line) $"{u.Text} {fst c.Ends} {snd c.Ends} {shortHash (show c.Matches)}"
+        Id =
+            identify
+                ctx
+                Code.Handshake
+                site
+                (Some line)
+                $"{u.Text} {fst c.Ends} {snd c.Ends} {shortHash (show c.Matches)}"
         Code = Code.Handshake
         Site = site
         Line = Some line
@@ -198,5 +232,7 @@ let handshake (ctx: Context) (site: Site) : Obligation list =
                     Signer = prover
                 }
 
-            yield! connections.Value |> List.map (handshakeOne ctx site (leg, key, isChosen ctx isThis))
+            yield!
+                connections.Value
+                |> List.map (handshakeOne ctx site (leg, key, isChosen ctx isThis))
     ]

@@ -100,7 +100,13 @@ let private obligation (ctx: Context) (site: Site) (e: Evidence) (code: Code) (c
                 ctx
                 false
                 [ $"{codeName code}: {claim}"; e.Line.Text ]
-                ([ sitePart ctx site; issuersFor ctx site code; auditorPart ctx site auditor; ends ctx site ] @ parts)
+                ([
+                    sitePart ctx site
+                    issuersFor ctx site code
+                    auditorPart ctx site auditor
+                    ends ctx site
+                 ]
+                 @ parts)
                 []
         Applies = Under applies.Symbol
         Unsupported = None
@@ -129,7 +135,8 @@ let private explainToken (ctx: Context) (site: Site) (e: Evidence) (scene: Scene
                 note $"The evidence for {shown} is {token}."
 
                 if scene.Answers.TryFind "cause" = Some "spoiled" then
-                    note $"{held} cannot check that token, and {nameOf scene spoiler}, which is Byzantine, strips or spoils it."
+                    note
+                        $"{held} cannot check that token, and {nameOf scene spoiler}, which is Byzantine, strips or spoils it."
 
                 sends held shown said $"{held} accepts the statement as an auditor, and cites it to {shown}."
                 note $"{shown} receives no token that it can verify, and is not convinced."
@@ -138,6 +145,7 @@ let private explainToken (ctx: Context) (site: Site) (e: Evidence) (scene: Scene
     }
 
 /// The token arrives intact if the holder verifies it, or if nobody is Byzantine. An honest issuer uses the first alternative.
+/// The line's auditor need not be honest: any other auditor that holds the key waits for its token too.
 let private byToken (ctx: Context) (site: Site) (e: Evidence) : Obligation list =
     let leg = Bystanders.legOf (outermost ctx verifier e.Line e.Use True)
 
@@ -150,7 +158,10 @@ let private byToken (ctx: Context) (site: Site) (e: Evidence) : Obligation list 
     let mayConvinceHolder =
         match checkKey leg with
         | Some(check, shared) when Trust.keying e.Use.Mechanism <> Some Trust.Keying.Pair ->
-            if Trust.isTransferable e.Use.Mechanism then canHold ctx leg shared check holder else checks holder
+            if Trust.isTransferable e.Use.Mechanism then
+                canHold ctx leg shared check holder
+            else
+                checks holder
         | _ -> False
 
     let convinces =
@@ -163,7 +174,25 @@ let private byToken (ctx: Context) (site: Site) (e: Evidence) : Obligation list 
     let causes: Dimension =
         {
             Name = "cause"
-            Choices = [ { Key = "spoiled"; Formula = checks auditor } ]
+            Choices =
+                [
+                    {
+                        Key = "spoiled"
+                        Formula = checks auditor
+                    }
+                ]
+        }
+
+    let victim: Dimension =
+        {
+            Name = "victim"
+            Choices =
+                [
+                    {
+                        Key = "honest"
+                        Formula = neg (corrupt auditor)
+                    }
+                ]
         }
 
     match disj [ e.Foreign; conj [ e.Named; mayConvinceHolder ] ] with
@@ -175,7 +204,6 @@ let private byToken (ctx: Context) (site: Site) (e: Evidence) : Obligation list 
                 constant (name leg "u") RecordType
                 constant "convinced" "Bool"
                 honestPart holder
-                honestPart auditor
                 under applies (conj [ cites ctx site; condition ])
                 under (lineGuard e.Line) (Implies(convinces, flag "convinced"))
                 negated (neg (flag "convinced"))
@@ -184,7 +212,10 @@ let private byToken (ctx: Context) (site: Site) (e: Evidence) : Obligation list 
 
         [
             { o with
-                Script = { o.Script with Dimensions = [ causes ] }
+                Script =
+                    { o.Script with
+                        Dimensions = [ victim; causes ]
+                    }
                 Explain = explainToken ctx site e
             }
         ]
@@ -194,7 +225,9 @@ let private isRelied (ctx: Context) (site: Site) (e: Evidence) : Formula =
     if e.Line.Kind = LineKind.NonRepudiation then
         True
     else
-        let lines = [ for l in linesWith ctx e.Use -> isFirst [] l claimed.Issuer "p" claimed.Type ]
+        let lines =
+            [ for l in linesWith ctx e.Use -> isFirst [] l claimed.Issuer "p" claimed.Type ]
+
         neg (ForAll([ "p", Principal ], neg (conj [ isVerifier ctx site "p"; disj lines ])))
 
 /// An auditor waits for the attestations of every other auditor's line, whether or not it cites the statement.
@@ -220,12 +253,16 @@ let private cover (ctx: Context) (site: Site) (e: Evidence) (party: Term) : Obli
             negated (neg (Bystanders.hears ctx party holder))
         ]
 
-    let claim = $"{e.Use.Text} has lines under [Authentication] to all auditors of {site.Record}"
+    let claim =
+        $"{e.Use.Text} has lines under [Authentication] to all auditors of {site.Record}"
 
-    { obligation ctx site e Code.Cover claim parts with Explain = explain }
+    { obligation ctx site e Code.Cover claim parts with
+        Explain = explain
+    }
 
 let private unsupported (ctx: Context) (site: Site) (e: Evidence) (parts: Part) (condition: Formula) : Obligation =
-    let parts = [ parts; under applies (conj [ cites ctx site; condition ]); negated True ]
+    let parts =
+        [ parts; under applies (conj [ cites ctx site; condition ]); negated True ]
 
     { obligation ctx site e Code.AuditTransfer (transferClaim site) parts with
         Unsupported =
@@ -239,14 +276,25 @@ let private byParty (ctx: Context) (site: Site) (e: Evidence) (party: Term) : Ob
     let condition = conj [ cites ctx site; e.Foreign; isRelied ]
 
     let holds =
-        join [ ends ctx site; given "intended" "the statement names the auditor" (inGroup auditor claimed.Auditors) ]
+        join
+            [
+                ends ctx site
+                given "intended" "the statement names the auditor" (inGroup auditor claimed.Auditors)
+            ]
 
     [
         if e.Foreign <> False then
             cover ctx site e party
 
             for showing in Transfer.byParty ctx site e.Line e.Use party auditor holder condition do
-                Transfer.transferOne ctx site (transferClaim site, " through an auditor") (holds, noPart) auditor (e.Line, e.Use) showing
+                Transfer.transferOne
+                    ctx
+                    site
+                    (transferClaim site, " through an auditor")
+                    (holds, noPart)
+                    auditor
+                    (e.Line, e.Use)
+                    showing
 
         if isRelied <> True then
             unsupported ctx site e (partyPart e.Use) (conj [ isHeld; neg isRelied ])

@@ -223,7 +223,12 @@ let private threshold
     }
 
 /// TRUST for one use of a line. `ends` declares the principals that `matches` mentions, among them the `convinced` one.
-let internal trustIn (ctx: Context) (site: Site) (ends: Part) (line: Line, u: Use, convinced: Term, matches: Formula) : Obligation list =
+let internal trustIn
+    (ctx: Context)
+    (site: Site)
+    (ends: Part)
+    (line: Line, u: Use, convinced: Term, matches: Formula)
+    : Obligation list =
     [
         match u.Mechanism.Evidence with
         | Attested parameter ->

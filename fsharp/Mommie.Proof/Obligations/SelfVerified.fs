@@ -126,7 +126,11 @@ let rec private inhabited (slot: SetShape) : Part =
     | RoleMembers role ->
         let someone = symbol ("someone." + role)
 
-        join [ constant someone Principal; given $"inhabited.{role}" "every role has a member" (memberOf slot someone) ]
+        join
+            [
+                constant someone Principal
+                given $"inhabited.{role}" "every role has a member" (memberOf slot someone)
+            ]
     | UnionOf(a, b)
     | IntersectionOf(a, b) -> join [ inhabited a; inhabited b ]
     | DifferenceOf(a, _) -> inhabited a
@@ -149,7 +153,8 @@ let private transferOne
     let claim =
         $"an honest issuer that is the only verifier of its {site.Record} can convince every honest auditor"
 
-    let hasNoLine = isUncovered (List.filter (concerns ctx site) lines) claimed.Issuer a claimed.Type
+    let hasNoLine =
+        isUncovered (List.filter (concerns ctx site) lines) claimed.Issuer a claimed.Type
 
     let matches =
         match line with
@@ -197,11 +202,16 @@ let private transferUncovered (ctx: Context) (site: Site) (a: Term) : Obligation
     let signed =
         [
             for line, uses in authLines ctx do
-                if concerns ctx site line && Trust.keying uses.Head.Mechanism = Some Trust.Keying.Signature then
+                if
+                    concerns ctx site line
+                    && Trust.keying uses.Head.Mechanism = Some Trust.Keying.Signature
+                then
                     line, uses.Head
         ]
 
-    let isUnsigned = [ for line, _ in signed -> neg (isFirst [] line claimed.Issuer a claimed.Type) ]
+    let isUnsigned =
+        [ for line, _ in signed -> neg (isFirst [] line claimed.Issuer a claimed.Type) ]
+
     let isShared = disj (sharedTokens ctx site)
 
     [
@@ -231,7 +241,13 @@ let transfer (ctx: Context) (site: Site) : Obligation list =
                 for line, uses in ctx.Deployment.NonRepudiation do
                     if concerns ctx site line then
                         let u = uses.Head
-                        let reason = if Keys.isBasic u then None else notSupported ctx site u.Text
+
+                        let reason =
+                            if Keys.isBasic u then
+                                None
+                            else
+                                notSupported ctx site u.Text
+
                         transferOne ctx (selfVerified site) a (Some(line, u)) (u.Text, [], reason)
     ]
     |> List.map marked

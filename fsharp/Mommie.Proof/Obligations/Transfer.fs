@@ -347,7 +347,15 @@ let private apartFromSigned
 
 /// AUDIT-TRANSFER for one showing, from the holder `v` to the auditor `a`. `holder` declares `v`, `named` says whom the
 /// statement names, and `suffix` distinguishes the id.
-let internal transferOne (ctx: Context) (site: Site) (claim: string, suffix: string) (holder: Part, named: Part) (a: Term) (line: Line, u: Use) (showing: Showing) : Obligation =
+let internal transferOne
+    (ctx: Context)
+    (site: Site)
+    (claim: string, suffix: string)
+    (holder: Part, named: Part)
+    (a: Term)
+    (line: Line, u: Use)
+    (showing: Showing)
+    : Obligation =
     let v = "v"
 
     let s =
@@ -369,10 +377,7 @@ let internal transferOne (ctx: Context) (site: Site) (claim: string, suffix: str
                 (if showing.OnlyByLies then
                      noPart
                  else
-                     given
-                         "auditable"
-                         "the verifier has accepted the statement as auditable"
-                         (flag "accepted"))
+                     given "auditable" "the verifier has accepted the statement as auditable" (flag "accepted"))
                 showing.Rules
                 negated (
                     if showing.OnlyByLies then
@@ -462,5 +467,7 @@ let auditTransfer (ctx: Context) (site: Site) : Obligation list =
                         | OnItself
                         | InCircle _ -> byToken ctx line u a v matches |> apartFromSigned ctx site (line, uses) u v
 
-                    yield! showings |> List.map (transferOne ctx site (claim, toWhom) (verifierPart ctx site v, named) a (line, u))
+                    yield!
+                        showings
+                        |> List.map (transferOne ctx site (claim, toWhom) (verifierPart ctx site v, named) a (line, u))
     ]

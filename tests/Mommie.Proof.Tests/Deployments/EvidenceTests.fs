@@ -24,8 +24,15 @@ NODE {citer} {{
 """
 
 let private holds (name: string) (faults: string) (before: string) (evidence: string) (codes: string list) : Test =
-    let section = if evidence = "" then "" else $"[Non-repudiation] {evidence}"
-    let text = $"[Principals] z : TRUSTED; [Authentication] {before} * <-> * : HMAC-SHA256; {section}"
+    let section =
+        if evidence = "" then
+            ""
+        else
+            $"[Non-repudiation] {evidence}"
+
+    let text =
+        $"[Principals] z : TRUSTED; [Authentication] {before} * <-> * : HMAC-SHA256; {section}"
+
     expects name (invoicing faults "Broker IN K") text codes
 
 let private holders: Test list =
@@ -35,12 +42,28 @@ let private holders: Test list =
 
     [
         holds "an unchecked MAC arrives if nobody is Byzantine" "" "" groups []
-        holds "a Byzantine node spoils a MAC that the holder cannot check" "K BYZANTINE;" "" $"{own} S -> B, U : GROUP-HMAC-SHA256;" transfer
-        holds "the holder checks the other line's signature" "S BYZANTINE; B BYZANTINE;" "" $"{own} S -> U : ED25519;" []
+        holds
+            "a Byzantine node spoils a MAC that the holder cannot check"
+            "K BYZANTINE;"
+            ""
+            $"{own} S -> B, U : GROUP-HMAC-SHA256;"
+            transfer
+        holds
+            "the holder checks the other line's signature"
+            "S BYZANTINE; B BYZANTINE;"
+            ""
+            $"{own} S -> U : ED25519;"
+            []
         holds "the holder checks the other line's attestation" "S BYZANTINE;" "" $"{own} S -> U : TTP(z);" []
         holds "a Byzantine issuer names a verifier with a pairwise MAC" "S BYZANTINE;" "S -> B : RSA;" own transfer
         holds "an honest issuer names only its signed verifiers" "B BYZANTINE;" "S -> B : RSA;" own []
         holds "the signature that convinced the holder convinces the next" "S BYZANTINE;" "S -> B : RSA;" "" []
+
+        expects
+            "the only Byzantine node is the other line's auditor"
+            ((invoicing "U BYZANTINE;" "Broker IN K").Replace("FAULTS", "ASSUME COUNT(U) == 1; FAULTS"))
+            $"[Authentication] * <-> * : HMAC-SHA256; [Non-repudiation] {own} S -> B, U : GROUP-HMAC-SHA256;"
+            transfer
 
         expects
             "an auditor that cites nothing needs no other key"
@@ -72,14 +95,24 @@ NODE Voter IN V {{
 """
 
 let private selfVerified: Test list =
-    let honest (verifiers: string) : string = (voting verifiers).Replace("V BYZANTINE;", "")
+    let honest (verifiers: string) : string =
+        (voting verifiers).Replace("V BYZANTINE;", "")
+
     let grouped = "[Authentication] * -> * : GROUP-HMAC-SHA256;"
 
     [
         for verifiers in [ "O"; "leader"; "ME" ] do
-            expects $"signing everything is proved for [ME, {verifiers}, V]" (voting verifiers) "[Authentication] * -> * : ED25519;" []
+            expects
+                $"signing everything is proved for [ME, {verifiers}, V]"
+                (voting verifiers)
+                "[Authentication] * -> * : ED25519;"
+                []
 
-        expects "a pairwise MAC is still no evidence" (voting "ME") "[Authentication] * -> * : HMAC-SHA256, ED25519;" [ "AUDIT-TRANSFER" ]
+        expects
+            "a pairwise MAC is still no evidence"
+            (voting "ME")
+            "[Authentication] * -> * : HMAC-SHA256, ED25519;"
+            [ "AUDIT-TRANSFER" ]
 
         expects
             "a forger names only the issuer, and uses a weak signature"
@@ -92,7 +125,11 @@ let private selfVerified: Test list =
         test "otherwise it is undecided, and the message suggests a line" {
             let r = verify (honest "leader") grouped
             Expect.equal (r.Findings |> List.map _.Code) [ "MOM3122" ] (describe r)
-            Expect.stringContains r.Findings.Head.Message "`Vote: V -> * : ED25519;` as the first line under [Non-repudiation]" "the advice"
+
+            Expect.stringContains
+                r.Findings.Head.Message
+                "`Vote: V -> * : ED25519;` as the first line under [Non-repudiation]"
+                "the advice"
         }
     ]
 
@@ -105,9 +142,19 @@ let private subsets: Test list =
 
     [
         expects "a named principal is in no SUBSET role below its own" text (notary "Bank") []
-        expects "a principal declared with the SUBSET role may be Byzantine" text (notary "Trainee") [ "AUDIT-SOUND"; "AUDIT-TRANSFER"; "LIVE"; "TRUST" ]
+        expects
+            "a principal declared with the SUBSET role may be Byzantine"
+            text
+            (notary "Trainee")
+            [ "AUDIT-SOUND"; "AUDIT-TRANSFER"; "LIVE"; "TRUST" ]
     ]
 
 [<Tests>]
 let tests: Test =
-    testList "evidence" [ testList "holders" holders; testList "self-verified" selfVerified; testList "subsets" subsets ]
+    testList
+        "evidence"
+        [
+            testList "holders" holders
+            testList "self-verified" selfVerified
+            testList "subsets" subsets
+        ]

@@ -146,7 +146,7 @@ let private members =
         "members of a set in whose name liars speak to the others",
         "ALL",
         "S <-> S : GROUP-HMAC-SHA256;",
-        [ "AUTHENTIC"; "KEYS" ]
+        [ "AUTHENTIC"; "HANDSHAKE"; "KEYS" ]
         "members of a set whose word to each other can be changed",
         "program, deployment, epoch, issuer, V, A, type",
         "S <-> S : OWN;",

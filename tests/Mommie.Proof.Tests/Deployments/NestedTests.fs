@@ -195,7 +195,7 @@ let private rows =
             "liars hold the key of the party on whose word another is believed"
             auditedProgram
             (tells "GROUP-HMAC-SHA256")
-            [ "AUDIT-SOUND"; "AUDIT-TRANSFER"; "KEYS" ]
+            [ "AUDIT-SOUND"; "AUDIT-TRANSFER"; "HANDSHAKE"; "KEYS" ]
             [ "AUDIT-SOUND", [ "in y's name" ] ]
         // The auditor is told by z itself: the line to y matters for verifiers alone.
         refutes
@@ -203,7 +203,7 @@ let private rows =
             witnessed
             (notary
                 $"C -> z : {code}; z -> W : {code}; y -> R : {code}; z, R <-> y : GROUP-HMAC-SHA256; z -> R : TTP(y);")
-            [ "AUDIT-TRANSFER"; "KEYS" ]
+            [ "AUDIT-TRANSFER"; "HANDSHAKE"; "KEYS" ]
             [ "KEYS", [ "are made for z" ] ]
         refutes
             "a party that cannot say what another says"

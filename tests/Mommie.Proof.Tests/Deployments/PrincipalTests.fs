@@ -46,7 +46,7 @@ let private slots =
         "W, NOONE", "r2", "", []
         "W, NOONE", "z", "", [ "COVER" ]
         "W, NOONE", "z", "R -> z : HMAC-SHA256;", []
-        "W, NOONE", "z", "R -> z : GROUP-HMAC-SHA256;", [ "AUTHENTIC"; "KEYS" ]
+        "W, NOONE", "z", "R -> z : GROUP-HMAC-SHA256;", [ "AUTHENTIC"; "HANDSHAKE"; "KEYS" ]
         "R UNION { W }, NOONE", "z", "", [ "COVER" ]
         "who, NOONE", "r2", "", [ "COVER" ]
         "friend, NOONE", "r2", "", [ "COVER" ]
@@ -71,7 +71,7 @@ let private anyone =
         []
         "a code of everybody whom a line names",
         "[Authentication]\n* <-> * : GROUP-HMAC-SHA256;",
-        [ "AUDIT-SOUND"; "AUDIT-TRANSFER"; "AUTHENTIC"; "KEYS" ]
+        [ "AUDIT-SOUND"; "AUDIT-TRANSFER"; "AUTHENTIC"; "HANDSHAKE"; "KEYS" ]
     ]
 
 // Conditions, and whether the line for PRIMARY alone is enough.

@@ -118,7 +118,7 @@ let rows =
         }
         // KEYS besides, by definition: a key of a group with liars has holders who should not hold it.
         { row "audited, GROUP-HMAC" auditedProgram (all "GROUP-HMAC-SHA256") with
-            Codes = [ "AUDIT-SOUND"; "AUTHENTIC"; "KEYS" ]
+            Codes = [ "AUDIT-SOUND"; "AUTHENTIC"; "HANDSHAKE"; "KEYS" ]
             Guilty = [ "AUDIT-SOUND", "GROUP-HMAC-SHA256"; "AUTHENTIC", "GROUP-HMAC-SHA256" ]
             Words = [ "AUTHENTIC", [ "is corrupt"; "k(group)" ] ]
         }
@@ -159,7 +159,7 @@ let rows =
               "R <-> R GROUP-HMAC-SHA256 where R may lie"
               plainProgram
               "[Authentication]\nC <-> R : HMAC-SHA256;\nR <-> R : GROUP-HMAC-SHA256;\n" with
-            Codes = [ "AUTHENTIC"; "KEYS" ]
+            Codes = [ "AUTHENTIC"; "HANDSHAKE"; "KEYS" ]
             Guilty = [ "AUTHENTIC", "GROUP-HMAC-SHA256"; "KEYS", "GROUP-HMAC-SHA256" ]
             Words =
                 [
@@ -251,7 +251,7 @@ let rows =
               plainProgram
               ("MECHANISM INBOX { KEY k(verifier) HELD BY issuer, verifier; TOKEN MADE WITH k CHECKED WITH k; }\n"
                + all "INBOX") with
-            Codes = [ "AUTHENTIC"; "KEYS" ]
+            Codes = [ "AUTHENTIC"; "HANDSHAKE"; "KEYS" ]
             Guilty = [ "KEYS", "INBOX" ]
             Words =
                 [
@@ -268,7 +268,7 @@ let rows =
               plainProgram
               ("MECHANISM SIG { KEY sk(issuer) HELD BY issuer, verifier; KEY pk(issuer) HELD BY ANYONE; TOKEN MADE WITH sk CHECKED WITH pk; }\n"
                + all "SIG") with
-            Codes = [ "AUTHENTIC"; "KEYS" ]
+            Codes = [ "AUTHENTIC"; "HANDSHAKE"; "KEYS" ]
             Guilty = [ "KEYS", "SIG" ]
             Words = [ "KEYS", [ "`sk(issuer)`, held by issuer, verifier"; "is corrupt" ] ]
         }
@@ -277,7 +277,7 @@ let rows =
               plainProgram
               ("MECHANISM SIG { KEY sk(issuer) HELD BY ANYONE; TOKEN MADE WITH sk CHECKED WITH sk; }\n"
                + all "SIG") with
-            Codes = [ "AUTHENTIC"; "KEYS" ]
+            Codes = [ "AUTHENTIC"; "HANDSHAKE"; "KEYS" ]
             Words = [ "KEYS", [ "Anyone holds it" ] ]
         }
         { row
@@ -307,7 +307,7 @@ let rows =
               (trustedParty
                + hmac
                + "C -> z : GROUP-HMAC-SHA256;\nz -> R : HMAC-SHA256;\n[Non-repudiation]\nC -> C : TTP(z);\nC -> R : TTP(z);\n") with
-            Codes = [ "AUDIT-SOUND"; "KEYS" ]
+            Codes = [ "AUDIT-SOUND"; "HANDSHAKE"; "KEYS" ]
             Guilty = [ "KEYS", "GROUP-HMAC-SHA256" ]
         }
         { row "Digest(SHA-1) in what a quorum counts" plainProgram (hmac + "[References]\nReply.m : Digest(SHA-1);\n") with

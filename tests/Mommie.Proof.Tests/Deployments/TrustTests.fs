@@ -35,7 +35,13 @@ let internal expects (name: string) (programText: string) (deployText: string) (
     test name {
         let r = verify programText deployText
         Expect.equal (refuted r) codes (describe r)
-        let verdict = if codes.IsEmpty then DeploymentVerdict.Proved else DeploymentVerdict.Refuted
+
+        let verdict =
+            if codes.IsEmpty then
+                DeploymentVerdict.Proved
+            else
+                DeploymentVerdict.Refuted
+
         Expect.equal r.Verdict verdict (describe r)
     }
 
@@ -56,12 +62,28 @@ let private handshakes: Test list =
     [
         connects "a Byzantine member of the group impersonates a verifier" "G BYZANTINE;" group [ "HANDSHAKE" ]
         connects "a group without Byzantine members is safe" "I BYZANTINE;" group []
-        connects "a key shared by all issuers exposes the prover" "G BYZANTINE;" "M -> G : ED25519; G -> M : INBOX;" [ "HANDSHAKE" ]
+        connects
+            "a key shared by all issuers exposes the prover"
+            "G BYZANTINE;"
+            "M -> G : ED25519; G -> M : INBOX;"
+            [ "HANDSHAKE" ]
         connects "an earlier pairwise key wins" "G BYZANTINE;" $"G -> M : HMAC-SHA256; {group}" []
-        connects "a forward entry wins over an earlier backward one" "G BYZANTINE;" "M -> G : HMAC-SHA256; G -> M : GROUP-HMAC-SHA256;" [ "HANDSHAKE" ]
+        connects
+            "a forward entry wins over an earlier backward one"
+            "G BYZANTINE;"
+            "M -> G : HMAC-SHA256; G -> M : GROUP-HMAC-SHA256;"
+            [ "HANDSHAKE" ]
         connects "a shadowed line counts" "G BYZANTINE;" $"G -> M : Plain; {group}" [ "HANDSHAKE" ]
-        connects "a channel in one direction replaces the handshake" "G BYZANTINE;" $"{group} [Channels] M -> G : TLS;" []
-        connects "a group between principals that never connect is harmless" "I BYZANTINE;" "M -> G : ED25519; I <-> G : GROUP-HMAC-SHA256;" []
+        connects
+            "a channel in one direction replaces the handshake"
+            "G BYZANTINE;"
+            $"{group} [Channels] M -> G : TLS;"
+            []
+        connects
+            "a group between principals that never connect is harmless"
+            "I BYZANTINE;"
+            "M -> G : ED25519; I <-> G : GROUP-HMAC-SHA256;"
+            []
         audits
             "an auditor is impersonated to a party"
             "A BYZANTINE AT MOST f;"
@@ -83,7 +105,9 @@ let private handshakes: Test list =
         }
 
         test "only a line that no node trusts is unused" {
-            let lines = "M -> G : ED25519;\nG -> M : HMAC-SHA256;\nG -> I : HMAC-SHA256;\nM -> I : RSA;"
+            let lines =
+                "M -> G : ED25519;\nG -> M : HMAC-SHA256;\nG -> I : HMAC-SHA256;\nM -> I : RSA;"
+
             Expect.equal (unusedLines "NOONE" lines) [ 3; 4 ] "the handshake uses the second"
             Expect.equal (unusedLines "G" lines) [ 3 ] "auditors accept the fourth"
         }
@@ -93,16 +117,33 @@ let private signed: string = "* <-> * : ED25519;"
 
 let private bystanders: Test list =
     [
-        audits "a Byzantine party attests for a bystander" "I BYZANTINE;" $"M -> I : TTP(i1); {signed}" [ "AUDIT-SOUND"; "TRUST" ]
+        audits
+            "a Byzantine party attests for a bystander"
+            "I BYZANTINE;"
+            $"M -> I : TTP(i1); {signed}"
+            [ "AUDIT-SOUND"; "TRUST" ]
         audits "a trusted party may attest for a bystander" "I BYZANTINE;" $"M -> I : TTP(z); {signed}" []
-        audits "a party without a line to the auditors convinces none" "I BYZANTINE;" "M -> I : TTP(i1); M -> G, A : ED25519;" []
+        audits
+            "a party without a line to the auditors convinces none"
+            "I BYZANTINE;"
+            "M -> I : TTP(i1); M -> G, A : ED25519;"
+            []
         audits
             "the hop to a bystander's party is forged"
             "I BYZANTINE;"
             $"M -> z, I : TTP(y); M, I -> y : GROUP-HMAC-SHA256; {signed}"
             [ "AUDIT-SOUND"; "KEYS" ]
         audits "a weak signature for a bystander fits two payloads" "" $"M -> I : WEAK; {signed}" [ "BIND" ]
-        audits "a set that attests for a bystander needs its threshold" "A BYZANTINE AT MOST f;" $"M -> I : MATRIX(A, 0); {signed}" [ "TRUST" ]
+        audits
+            "a set that attests for a bystander needs its threshold"
+            "A BYZANTINE AT MOST f;"
+            $"M -> I : MATRIX(A, 0); {signed}"
+            [ "TRUST" ]
+        audits
+            "a set with an excessive threshold needs no attestation"
+            ""
+            "M -> I : MATRIX(G, 9); M -> G, A : ED25519;"
+            [ "TRUST" ]
         audits
             "an auditor with its own line ignores bystanders"
             "I BYZANTINE;"
@@ -117,7 +158,11 @@ let private echoes: Test list =
     let some = "A BYZANTINE AT MOST f;"
 
     [
-        audits "an unused set with a low threshold misleads a used one" some (echoed "" "MATRIX(A, f)" "MATRIX(A, 0)") [ "TRUST" ]
+        audits
+            "an unused set with a low threshold misleads a used one"
+            some
+            (echoed "" "MATRIX(A, f)" "MATRIX(A, 0)")
+            [ "TRUST" ]
         audits "an unused set with a high threshold is harmless" some (echoed "" "MATRIX(A, f)" "MATRIX(A, 5)") []
         audits "an unused set without the party is harmless" some (echoed "" "TTP(z)" "MATRIX(A, 0)") []
         audits
@@ -135,7 +180,10 @@ let private echoes: Test list =
         test "an echo of another party's attestation is undecided" {
             let lines = "z -> A, G : TTP(a1); z -> I : MATRIX(A, 0); * <-> * : HMAC-SHA256;"
             let own = "z -> a1 : HMAC-SHA256;"
-            let r = verify (metering "" "A") $"{preamble}[Authentication] {own} {lines} [Non-repudiation] M -> A : TTP(z);"
+
+            let r =
+                verify (metering "" "A") $"{preamble}[Authentication] {own} {lines} [Non-repudiation] M -> A : TTP(z);"
+
             Expect.equal (r.Findings |> List.map _.Code |> List.distinct) [ "MOM3122" ] (describe r)
         }
     ]
@@ -148,7 +196,10 @@ let private table: Test =
 [Non-repudiation] M -> A : MATRIX(A, f), ED25519;"""
 
         let typed = program (metering "" "A")
-        let d, catalogue = (fst (Proof.resolve typed ("test.deploy", deployment text))).Value
+
+        let d, catalogue =
+            (fst (Proof.resolve typed ("test.deploy", deployment text))).Value
+
         let cluster = Expect.wantOk (Cluster.find typed d Map.empty) "a cluster"
         let plan = Plans.plan typed catalogue d cluster [] (fun _ -> None) (fun _ -> None)
 
@@ -180,4 +231,9 @@ let private table: Test =
 let tests: Test =
     testList
         "trusted lines"
-        [ table; testList "handshakes" handshakes; testList "bystanders" bystanders; testList "echoes" echoes ]
+        [
+            table
+            testList "handshakes" handshakes
+            testList "bystanders" bystanders
+            testList "echoes" echoes
+        ]

@@ -11,7 +11,11 @@ let private leads (w: World) (from: string) (to': string) (l: Line) : bool =
 
 /// The first token from the prover to the checker, or else the first pair or group MAC the other way. After those come
 /// signatures and connection keys, which no third principal has.
-let private identity (w: World) (prover: string) (checker: string) : (Line * Use * KeyDescription * KeyDescription) option =
+let private identity
+    (w: World)
+    (prover: string)
+    (checker: string)
+    : (Line * Use * KeyDescription * KeyDescription) option =
     let tokens (from: string) (to': string) =
         [
             for l, uses in w.Deployment.Authentication do
@@ -26,7 +30,8 @@ let private identity (w: World) (prover: string) (checker: string) : (Line * Use
         && set mk.Parameters = set mk.HeldBy
         && List.contains (set mk.HeldBy) [ set [ Issuer; Verifier ]; set [ Group ] ]
 
-    tokens prover checker @ List.filter isMutual (tokens checker prover) |> List.tryHead
+    tokens prover checker @ List.filter isMutual (tokens checker prover)
+    |> List.tryHead
 
 let private isImpersonated (w: World) (liars: Set<string>) (prover: string, checker: string) : bool =
     let hasChannel =
@@ -44,7 +49,11 @@ let private connections (w: World) (s: Site) (i: string) (slots: Slots) : (strin
     let auditors = w.Others i slots.Auditors |> List.except [ Outsider ]
 
     let byParties (receiver: string) (use': Line * Use) : (string * string) list =
-        [ for h in hops w s.Record i receiver use' do if h.Depth > 0 then h.Speaker.Name, h.Receiver.Name ]
+        [
+            for h in hops w s.Record i receiver use' do
+                if h.Depth > 0 then
+                    h.Speaker.Name, h.Receiver.Name
+        ]
 
     [
         for n in w.Others i slots.Verifiers do
@@ -73,4 +82,7 @@ let judge (w: World) (liars: Set<string>) : string list =
                             other, one
         ]
 
-    [ if pairs |> List.distinct |> List.exists (isImpersonated w liars) then "HANDSHAKE" ]
+    [
+        if pairs |> List.distinct |> List.exists (isImpersonated w liars) then
+            "HANDSHAKE"
+    ]

@@ -38,7 +38,14 @@ let private codes (w: World) : Set<string> =
             @ UnusedLines.judge admitted tokens liars
             @ Onward.judge issued tokens liars)
 
-    Set.ofList (trusted @ Delivery.judge w @ Stages.judge w @ Counting.judge admitted @ unsound @ forged)
+    Set.ofList (
+        trusted
+        @ Delivery.judge w
+        @ Stages.judge w
+        @ Counting.judge admitted
+        @ unsound
+        @ forged
+    )
 
 /// The worlds that a deployment can be in. Where lines rest on the word of a set, it is that of some honest member, whichever
 /// that is: each in turn.

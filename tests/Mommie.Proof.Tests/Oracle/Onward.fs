@@ -9,7 +9,14 @@ open Mommie.Proof.Tests.Oracle.Tokens
 
 /// The line on which the auditor `a` depends, for each verifier that the statement can name, if the holder `h` accepts
 /// without that line convincing it. With each, whether the holder was convinced by another line.
-let private lines (w: World) (liars: Set<string>) (s: Site) (i: string) (slots: Slots) (h: string, a: string) : ((Line * Use list) * bool) list =
+let private lines
+    (w: World)
+    (liars: Set<string>)
+    (s: Site)
+    (i: string)
+    (slots: Slots)
+    (h: string, a: string)
+    : ((Line * Use list) * bool) list =
     let own = w.Evidence i h s.Record |> Option.map fst
 
     match w.Evidence i a s.Record with
@@ -24,7 +31,15 @@ let private lines (w: World) (liars: Set<string>) (s: Site) (i: string) (slots: 
                     for line in Option.toList (w.Authentication i v s.Record) -> line, own.IsSome
         ]
 
-let private judgeLine (w: World) (tokens: Tokens) (liars: Set<string>) (s: Site) (i: string) (h: string, a: string) ((l: Line, uses: Use list), isForeign: bool) : string list =
+let private judgeLine
+    (w: World)
+    (tokens: Tokens)
+    (liars: Set<string>)
+    (s: Site)
+    (i: string)
+    (h: string, a: string)
+    ((l: Line, uses: Use list), isForeign: bool)
+    : string list =
     let cites =
         w.Sites
         |> List.exists (fun x ->
@@ -32,7 +47,7 @@ let private judgeLine (w: World) (tokens: Tokens) (liars: Set<string>) (s: Site)
             && List.contains h x.Issuers
             && x.Slots h |> List.exists (fun slots -> not slots.Cited.IsEmpty))
 
-    let isAsked = cites && not (liars.Contains h || liars.Contains a)
+    let isAsked = cites && not (liars.Contains h)
 
     [
         for k, u in List.indexed uses do
@@ -43,13 +58,18 @@ let private judgeLine (w: World) (tokens: Tokens) (liars: Set<string>) (s: Site)
                 if z.Name <> h && (w.Authentication z.Name h s.Record).IsNone then
                     "COVER"
 
-                if isAsked && Forgery.attestationStays w tokens liars s i h a z then
+                if
+                    isAsked
+                    && not (liars.Contains a)
+                    && Forgery.attestationStays w tokens liars s i h a z
+                then
                     "AUDIT-TRANSFER"
             | Some _, _ -> ()
             | None, evidence ->
                 let isAccepted =
                     match evidence with
-                    | Token(_, ck) when not (List.contains Verifier ck.Parameters) -> isForeign || mayHold w u l ck false i "" h
+                    | Token(_, ck) when not (List.contains Verifier ck.Parameters) ->
+                        isForeign || mayHold w u l ck false i "" h
                     | _ -> isForeign || checks h
 
                 let arrives = (checks h && checks a) || (liars.IsEmpty && (k > 0 || checks a))
@@ -64,7 +84,9 @@ let judge (w: World) (tokens: Tokens) (liars: Set<string>) : string list =
         w.Sites
         |> List.exists (fun x ->
             x.Record = record
-            && w.OfRole x.Role |> List.collect x.Slots |> List.exists (fun slots -> not slots.Cited.IsEmpty))
+            && w.OfRole x.Role
+               |> List.collect x.Slots
+               |> List.exists (fun slots -> not slots.Cited.IsEmpty))
 
     [
         for s in w.Sites |> List.filter (_.Record >> isCited) do

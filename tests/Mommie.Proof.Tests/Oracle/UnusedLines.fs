@@ -24,7 +24,15 @@ let private believed (x: Setting) (codes: string list) : string list =
     let isBelieved = List.contains x.Issuer (x.World.Believed x.Site)
     codes |> List.filter (fun code -> isBelieved || code = "KEYS")
 
-let private ofLeg (x: Setting) (hearer: Hearer) (attests: bool) (l: Line, u: Use) (signer: string) (receiver: string) (believer: string) : string list =
+let private ofLeg
+    (x: Setting)
+    (hearer: Hearer)
+    (attests: bool)
+    (l: Line, u: Use)
+    (signer: string)
+    (receiver: string)
+    (believer: string)
+    : string list =
     let claims = x.Tokens.Targets x.Site x.Issuer
 
     [
@@ -50,8 +58,11 @@ let private evidence (x: Setting) : (string * string * (Line * Use)) list =
                 for named in w.Others i w.Names do
                     for l, u in usesOf w i named t do
                         match u.Mechanism.Evidence, partyOf w u with
-                        | Token(_, ck), _ when not (List.contains Verifier ck.Parameters) && mayHold w u l ck false i named a ->
+                        | Token(_, ck), _ when
+                            not (List.contains Verifier ck.Parameters) && mayHold w u l ck false i named a
+                            ->
                             a, named, (l, u)
+                        | AttestedBySet _, Some _ -> a, a, (l, u)
                         | _, Some z when z.Name = a || (w.Authentication z.Name a t).IsSome -> a, a, (l, u)
                         | _ -> ()
     ]
@@ -63,13 +74,22 @@ let private ofEvidence (x: Setting) (auditor: string, receiver: string, use': Li
     [
         for h in hops w x.Site.Record x.Issuer receiver use' do
             let attests = h.Speaker.Party.IsSome
-            let hearer = if h.Receiver.Party.IsSome && not attests then ByParty else ByProgram
+
+            let hearer =
+                if h.Receiver.Party.IsSome && not attests then
+                    ByParty
+                else
+                    ByProgram
+
             let believer = if h.Depth = 0 then auditor else h.Receiver.Name
 
             match restsOn w h.Via h.Use with
             | OnItself -> yield! ofLeg x hearer attests (h.Line, h.Use) h.Speaker.Name h.Receiver.Name believer
             | OnParty z ->
-                if w.Lies z.Name || (h.Use.Mechanism.Evidence.IsAttestedBySet && not w.Cluster.Enough) then
+                if
+                    w.Lies z.Name
+                    || (h.Use.Mechanism.Evidence.IsAttestedBySet && not w.Cluster.Enough)
+                then
                     "TRUST"
             | InCircle -> ()
     ]
@@ -81,12 +101,15 @@ let private parties (x: Setting) : string list =
     let routes =
         [
             for n in w.Verifiers x.Site i do
-                for use' in usesOf w i n t do n, use'
+                for use' in usesOf w i n t do
+                    n, use'
             for _, a in w.Pairs x.Site i do
                 for l, uses in Option.toList (w.Evidence i a t) do
                     for u in uses do
-                        if a <> Outsider then a, (l, u)
-            for _, receiver, use' in evidence x do receiver, use'
+                        if a <> Outsider then
+                            a, (l, u)
+            for _, receiver, use' in evidence x do
+                receiver, use'
         ]
 
     [
@@ -123,7 +146,12 @@ let private ofEchoes (x: Setting) (role: string) : string list =
             for l, u in usesOf w i m t |> List.filter isBasic do
                 yield! ofLeg x ByParty false (l, u) i m m
 
-                if i <> m && isHonest x m && targets |> List.exists (fun p -> legAccepts w x.Tokens x.Liars ByParty l u m p p) then
+                if
+                    i <> m
+                    && isHonest x m
+                    && targets
+                       |> List.exists (fun p -> legAccepts w x.Tokens x.Liars ByParty l u m p p)
+                then
                     "AUTHENTIC"
 
             for other in w.Others m (w.OfRole role) do
@@ -143,7 +171,15 @@ let judge (w: World) (tokens: Tokens) (liars: Set<string>) : string list =
     [
         for s in w.Sites do
             for i in w.OfRole s.Role do
-                let x: Setting = { World = w; Tokens = tokens; Liars = liars; Site = s; Issuer = i }
+                let x: Setting =
+                    {
+                        World = w
+                        Tokens = tokens
+                        Liars = liars
+                        Site = s
+                        Issuer = i
+                    }
+
                 yield! evidence x |> List.collect (ofEvidence x) |> believed x
 
                 for role in echoing x do

@@ -355,7 +355,13 @@ let private trust (d: Deployment) (isPlanned: Use -> bool) : PlanTrust list =
     let byLine (entries: Trust.Entry list) : PlanTrust list =
         let line = entries.Head.Line
         let isNonRepudiation = line.Kind = LineKind.NonRepudiation
-        let section = if isNonRepudiation then d.NonRepudiation else d.Authentication
+
+        let section =
+            if isNonRepudiation then
+                d.NonRepudiation
+            else
+                d.Authentication
+
         let width (l: Line) : int = if l.Both then 2 else 1
         let before = section |> List.takeWhile (fun (l, _) -> l.Ordinal <> line.Ordinal)
         let first = before |> List.sumBy (fst >> width)
