@@ -395,6 +395,7 @@ let diagnostics =
                         "MOM3110"
                         "MOM3111"
                         "MOM3112"
+                        "MOM3113"
                         "MOM3120"
                         "MOM3121"
                         "MOM3122"

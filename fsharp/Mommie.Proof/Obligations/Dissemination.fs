@@ -60,6 +60,18 @@ let private relayOf (site: Site) (stage: Stage) =
             "passes it on to "
         )
 
+/// The term of a relay, and the condition under which it passes a site's statements on to the verifier `n`.
+let internal relaying (ctx: Context) (site: Site) : Term * Formula =
+    let conditions =
+        [
+            for line, stages in ctx.Deployment.Dissemination do
+                if concerns ctx site line then
+                    for isRelay, _, _ in List.choose (relayOf site) stages do
+                        conj [ between ctx line; isRelay ]
+        ]
+
+    relayTerm, disj conditions
+
 let private verifyStage
     (ctx: Context)
     (site: Site)

@@ -51,6 +51,26 @@ let private connections (ctx: Context) (site: Site) : Connection list =
             Matches = disj (List.map snd hops)
         })
 
+/// The connections to and from relays. They need no obligation, because the issuer ends by sending to every verifier itself.
+let private relayed (ctx: Context) (site: Site) : Connection list =
+    match Dissemination.relaying ctx site with
+    | _, False -> []
+    | relay, matches ->
+        let parts =
+            join (
+                verifierPart ctx site "n"
+                :: [ for p in [ relay; prover; checker ] -> constant p Principal ]
+            )
+
+        [
+            for other in [ claimed.Issuer; "n" ] ->
+                {
+                    Ends = relay, other
+                    Parts = parts
+                    Matches = matches
+                }
+        ]
+
 /// That a line's selectors match in a direction, whatever its record type.
 let private links (line: Line) (direction: Trust.Direction) : Formula =
     let oneWay (from: Who list) (to': Who list) : Formula =
@@ -118,7 +138,10 @@ let conditions (ctx: Context) (site: Site) (line: Line) : (Part * Formula) list 
 
     match isChosen ctx isOfLine with
     | False -> []
-    | chosen -> [ for c in connections ctx site -> c.Parts, conj [ connects c; chosen ] ]
+    | chosen ->
+        [
+            for c in connections ctx site @ relayed ctx site -> c.Parts, conj [ connects c; chosen ]
+        ]
 
 /// The key with which a prover answers, if an attacker might hold it. By their descriptions, only the two ends hold a pairwise
 /// key, which a connection key is too, and only the prover holds a signing key. Other secret keys need a Byzantine holder.

@@ -111,6 +111,12 @@ let private handshakes: Test list =
             Expect.equal (unusedLines "NOONE" lines) [ 3; 4 ] "the handshake uses the second"
             Expect.equal (unusedLines "G" lines) [ 3 ] "auditors accept the fourth"
         }
+
+        test "a line over which verifiers relay is used" {
+            let lines = "M -> G : ED25519;\nG <-> G : HMAC-SHA256;\n"
+            Expect.equal (unusedLines "NOONE" lines) [ 2 ] "without a relay"
+            Expect.isEmpty (unusedLines "NOONE" $"{lines}[Dissemination] M -> G : FLOOD 50ms;") "with one"
+        }
     ]
 
 let private signed: string = "* <-> * : ED25519;"
