@@ -116,7 +116,14 @@ let private echoing (e: Echo) (scene: Scene) : string =
     $"By the line `{e.Line.Text}`, {nameOf scene e.Reliance.Party} echoes what other members of {e.Use.Text} attest, \
       and its attestation also counts under {e.Reliance.Hop.Use.Text}."
 
-let private obligation (ctx: Context) (site: Site) (e: Echo) (code: Code) (claim: string) (parts: Part list) =
+let private obligation
+    (ctx: Context)
+    (site: Site)
+    (e: Echo)
+    (code: Code)
+    (claim: string)
+    (parts: Part list)
+    : Obligation =
     {
         Id = identify ctx code site (Some e.Line) $"{e.Use.Text} echoed {shortHash (show e.Matches)}"
         Code = code

@@ -172,7 +172,12 @@ let private explain (site: Site) (leg: Leg) (key: KeyDescription) (scene: Scene)
         Mend = Some $"Use HMAC-SHA256 instead of {leg.Use.Text} on the line `{leg.Line.Text}`."
     }
 
-let private handshakeOne (ctx: Context) (site: Site) (leg: Leg, key: KeyDescription, chosen: Formula) (c: Connection) =
+let private handshakeOne
+    (ctx: Context)
+    (site: Site)
+    (leg: Leg, key: KeyDescription, chosen: Formula)
+    (c: Connection)
+    : Obligation =
     let line, u = leg.Line, leg.Use
     let shared = checkKey leg |> Option.exists snd
     let impersonates = flag "impersonates"

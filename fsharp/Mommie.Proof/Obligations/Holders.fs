@@ -86,7 +86,14 @@ let private cites (ctx: Context) (site: Site) : Formula =
     |> List.map (fun other -> conj [ selected [ OfRole other.Role ] holder; mayIssue ctx other holder ])
     |> disj
 
-let private obligation (ctx: Context) (site: Site) (e: Evidence) (code: Code) (claim: string) (parts: Part list) =
+let private obligation
+    (ctx: Context)
+    (site: Site)
+    (e: Evidence)
+    (code: Code)
+    (claim: string)
+    (parts: Part list)
+    : Obligation =
     {
         Id = identify ctx code site (Some e.Line) $"{e.Use.Text} through an auditor"
         Code = code
