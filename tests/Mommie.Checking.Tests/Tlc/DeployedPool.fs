@@ -183,7 +183,14 @@ let private check (configuration: Configuration) =
     if configuration.Soak || isRepeated configuration then
         Tier.longOnly ()
 
-    let modules = Directory.GetFiles(folder, "*.tla") |> Array.sort |> List.ofArray
+    // The modules of the pool extend one another. Each of the others stands alone.
+    let pattern =
+        if configuration.Module.EndsWith "Pool" then
+            "*Pool.tla"
+        else
+            configuration.Module + ".tla"
+
+    let modules = Directory.GetFiles(folder, pattern) |> Array.sort |> List.ofArray
 
     let texts =
         rendered configuration :: arguments configuration
@@ -226,6 +233,7 @@ let private obligations =
         "MERGE"
         "TRUST"
         "LIVE"
+        "HANDSHAKE"
     ]
 
 [<Tests>]
