@@ -267,13 +267,44 @@ let ofInit (top: Env) (node: Node) (body: Statement list) : Step =
     }
     |> running env node body
 
-/// A restart of a member of the clause's role. The clause's AT MOST is ignored, which only adds runs.
+/// No limit of 0 binds the principal. Those who have restarted are not counted, and a bound is read only if it is a sum of
+/// constants. Both only add runs.
+let private mayTakeStep (top: Env) (node: Node) (clause: Fault) (me: Term) : Term =
+    let rec isSum (e: Expr) : bool =
+        match e.Node with
+        | IntLiteral _
+        | Constant _ -> true
+        | Binary(op, a, b) -> (op.IsAdd || op.IsSubtract) && isSum a && isSum b
+        | _ -> false
+
+    conj
+        [
+            for limit in Restarts.limitsFor top.Program clause.Kind node.Role do
+                let isLimited = inRole top.Program limit.Role me
+
+                match limit.Most.Node with
+                | IntLiteral 0L -> neg isLimited
+                | IntLiteral _ -> ()
+                | _ when isSum limit.Most ->
+                    let most = Expressions.termAt { top with IsQuiet = true } Sort.Int limit.Most
+                    implies isLimited (atMost (number 1L) most)
+                | _ -> ()
+        ]
+
+/// A restart of a member of the clause's role.
 let ofRestart (top: Env) (node: Node) (clause: Fault) : Step =
     let program = top.Program
     let me = Var("me", Sort.Principal)
 
     let env =
-        atNode top node me true |> assuming (inRole program clause.Role (variable me))
+        atNode top node me true
+        |> assuming (
+            conj
+                [
+                    inRole program clause.Role (variable me)
+                    mayTakeStep top node clause (variable me)
+                ]
+        )
 
     let reset (values: Map<string, Value>) (declared: Variable) : Map<string, Value> =
         values.Add(

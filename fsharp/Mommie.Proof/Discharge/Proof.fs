@@ -347,12 +347,15 @@ let private proveWith
                 let is p =
                     results |> List.exists (fun (_, r) -> p r.Verdict)
 
+                let outsiders = TrustedConstants.observed program deployment
+
                 let verdict =
                     if is (fun v -> v = Refuted) then
                         DeploymentVerdict.Refuted
                     elif
                         (List.isEmpty results && not isAlone)
                         || contradictory.IsSome
+                        || not outsiders.IsEmpty
                         || is (fun v ->
                             match v with
                             | Undecided _ -> true
@@ -367,7 +370,8 @@ let private proveWith
                     Name = name
                     File = file
                     Verdict = verdict
-                    Diagnostics = Diagnostic.sort (problems @ warnings @ nothing @ Option.toList contradictory)
+                    Diagnostics =
+                        Diagnostic.sort (problems @ warnings @ nothing @ outsiders @ Option.toList contradictory)
                     Findings = results |> List.choose (fun (o, r) -> finding o r) |> Diagnostic.sort
                     Obligations = List.map snd results
                     Solver = solver.Name

@@ -57,9 +57,14 @@ internal sealed class DurableCore : INodeCore
         core = setup.CreateCore(outbound);
         calls = new(core);
         snapshot = new(setup, core, outbound, Guard, calls, parts);
-        if (setup.MayRestart(setup.Self))
+        if (setup.HasRestartStep(setup.Self))
         {
-            parts.Add(lives = new(setup, core.Restartable, Forget));
+            parts.Add(lives = new(setup, RestartStep, Forget));
+        }
+
+        if (core is NodeCore { Outsiders: { } outsiders })
+        {
+            parts.Add(new OutsiderRule(outsiders, this));
         }
     }
 
@@ -138,6 +143,8 @@ internal sealed class DurableCore : INodeCore
     /// <summary>Takes the calls of earlier starts that still expect an answer, at the end of recovery.</summary>
     public Action<IReadOnlyCollection<NodeCall>>? Unanswered { private get; init; }
 
+    private IRestartable? RestartStep => core.Restartable ?? (core as NodeCore)?.RestartStep;
+
     /// <summary>
     /// Starts the node, or lets it go on where its log ends. Its time stands still between two starts, and until
     /// <see cref="GoOn"/>.
@@ -149,7 +156,7 @@ internal sealed class DurableCore : INodeCore
         {
             ChecksEffects = setup.ChecksReplay,
         };
-        core.Restartable?.Prepare(setup.CaptureReset?.Invoke());
+        RestartStep?.Prepare(setup.CaptureReset?.Invoke());
         recovery.Play(log, Cancellation);
         RollbackFence.CheckAtStart(setup, Guard);
         outbound.GoLive();

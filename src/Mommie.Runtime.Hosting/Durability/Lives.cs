@@ -6,7 +6,7 @@ namespace Mommie.Runtime.Hosting.Durability;
 
 /// <summary>
 /// Records whether the write-ahead log of a node that may RESTART holds all of its firings. If the node may have lost some, it
-/// takes the restart step after recovery.
+/// takes the restart step after recovery. A node whose restarts are bounded is fully durable, and only replays these entries.
 /// </summary>
 /// <param name="setup">What the node is made of.</param>
 /// <param name="core">Its core; null if that cannot restart.</param>
@@ -32,7 +32,8 @@ internal sealed class Lives(NodeSetup setup, IRestartable? core, Action forget) 
     public SectionKind? Section => SectionKind.Lives;
 
     /// <summary>Whether this start releases effects early. A trace needs every firing, and an offline replay changes nothing.</summary>
-    public bool IsRelaxed => core is not null && setup is { Trace: null, ChecksReplay: true };
+    public bool IsRelaxed { get; } =
+        core is not null && setup is { Trace: null, ChecksReplay: true } && setup.MayRestart(setup.Self);
 
     /// <inheritdoc/>
     public void Save(SnapshotWriter writer) => writer.Flag(mayBeIncomplete);
@@ -58,6 +59,8 @@ internal sealed class Lives(NodeSetup setup, IRestartable? core, Action forget) 
     /// <summary>Ends recovery. Nothing may leave the node before what this logs is flushed.</summary>
     public void Begin(EntryWriter entries)
     {
+        // This includes a bounded node that crashed under an earlier release. Its lost firings cannot be recovered, and with
+        // half of its volatile state it would be in no run of the program at all.
         if (mayBeIncomplete && setup.ChecksReplay)
         {
             Log(entries, Mark.Restart);

@@ -185,6 +185,11 @@ public sealed record NodeSetup
 
     /// <summary>Whether a principal's node may come back with only its STABLE variables.</summary>
     internal bool MayRestart(Principal principal) =>
+        HasRestartStep(principal)
+        && !Plan.Roles.Any(r => Program.ExemptSets.Contains(r.Set) && r.Members.Contains(principal.Name));
+
+    /// <summary>Whether a principal's NODE has the restart step, even if a bound exempts this principal from it.</summary>
+    internal bool HasRestartStep(Principal principal) =>
         Program.RestartingRoles.Count > 0
         && Plan.Principals.Any(p => p.Name == principal.Name && Program.RestartingRoles.Contains(p.Role));
 

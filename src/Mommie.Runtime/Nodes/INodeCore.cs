@@ -37,7 +37,7 @@ public interface INodeCore
     /// <summary>The statements held, in arrival order, with the node's own publications that it may still RETIRE.</summary>
     IEnumerable<WireStatement> HeldStatements => [];
 
-    /// <summary>Null unless the node's role may RESTART and its application can be emptied.</summary>
+    /// <summary>Null unless the node may RESTART without a bound and its application can be emptied.</summary>
     internal IRestartable? Restartable => null;
 
     /// <summary>Saves the state of the node and of its application, then does what <see cref="Rebuild"/> does.</summary>

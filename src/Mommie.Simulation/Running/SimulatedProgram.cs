@@ -30,6 +30,9 @@ internal sealed class SimulatedProgram(
     public override IReadOnlyList<string> RestartingRoles => program.RestartingRoles;
 
     /// <inheritdoc/>
+    public override IReadOnlyList<string> ExemptSets => program.ExemptSets;
+
+    /// <inheritdoc/>
     public override INodeCore Create(NodeSetting setting, Principal me, object? application, INodeHost host) =>
         around(own => program.Create(setting, me, application, own), host);
 }

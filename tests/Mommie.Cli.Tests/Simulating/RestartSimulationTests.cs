@@ -44,6 +44,16 @@ public sealed class RestartSimulationTests : IDisposable
     }
 
     [Fact]
+    public void A_volatile_counter_is_safe_if_another_clause_bounds_its_restarts()
+    {
+        var bounded = Program
+            .Replace("STABLE VAR Int issued", "VAR Int issued", StringComparison.Ordinal)
+            .Replace("D RESTART;", "D RESTART; D RESTART AT MOST 0;", StringComparison.Ordinal);
+        var run = Simulate(scratch.Write("Tickets.mommie", bounded));
+        Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
+    }
+
+    [Fact]
     public void A_node_that_releases_its_effects_before_the_flush_is_caught()
     {
         var source = new SourceText("Tickets.mommie", Program);

@@ -173,6 +173,40 @@ public sealed class RestartTests
         Assert.Contains(report.Diagnostics, d => d.Code == "MOM3032");
     }
 
+    [Theory]
+    [InlineData("0", "", true)]
+    [InlineData("k", "ASSUME k == 0;", true)]
+    [InlineData("k", "ASSUME k == 1;", false)]
+    [InlineData("1", "", false)]
+    public void The_prover_knows_who_never_restarts(string bound, string assumption, bool isProved)
+    {
+        var program = $$"""
+            PROGRAM Elders
+            ROLE Peer P;
+            ROLE Elder E SUBSET OF P;
+            CONST Int k;
+            {{assumption}}
+            FAULTS { P RESTART; E RESTART AT MOST {{bound}}; }
+            NODE Peer IN P {
+              VAR Bool voted <- FALSE;
+              STABLE VAR Bool hasVoted <- FALSE;
+              TRANSITION Vote WHERE !voted @@{ voted <- TRUE; hasVoted <- TRUE; @@}
+            }
+            INVARIANT Remembers : FORALL e IN E : e.voted == e.hasVoted
+            """;
+        var options = new ProveOptions { Invariants = ["Remembers"], TimeLimit = TimeSpan.FromSeconds(60) };
+        var report = Verifier.Prove(
+            new("P.mommie", program),
+            options,
+            new Progress<Progress>(),
+            TestContext.Current.CancellationToken
+        );
+        Assert.Equal(
+            isProved ? ProofVerdict.Proved : ProofVerdict.Refuted,
+            report.Induction!.Invariants.Single().Verdict
+        );
+    }
+
     [Fact]
     public void The_new_words_remain_names()
     {

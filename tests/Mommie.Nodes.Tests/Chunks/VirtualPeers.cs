@@ -24,7 +24,6 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
     private readonly PriorityQueue<Action, (TimeSpan, long)> events = new();
     private readonly Dictionary<string, Node> nodes = [];
     private readonly HostLimits limits;
-    private readonly NodeProgram program;
     private readonly KeySet keys;
     private long order;
 
@@ -38,10 +37,13 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
 
     /// <summary>Starts no node yet.</summary>
     public VirtualPeers(Plan plan, NodeProgram program, HostLimits? limits = null) =>
-        (Plan, this.program, this.limits, keys) = (plan, program, limits ?? new(), KeySet.Create(plan));
+        (Plan, Program, this.limits, keys) = (plan, program, limits ?? new(), KeySet.Create(plan));
 
     /// <summary>The plan of the nodes that start from now on.</summary>
     public Plan Plan { get; set; }
+
+    /// <summary>The code of the nodes that start from now on.</summary>
+    public NodeProgram Program { get; set; }
 
     public TimeSpan Now { get; private set; }
 
@@ -66,9 +68,9 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
         var setup = new NodeSetup
         {
             Plan = Plan,
-            Program = program,
+            Program = Program,
             Self = new(name),
-            Notary = new Notary(Plan, program.RecordTypes, name, keys.Of(name)),
+            Notary = new Notary(Plan, Program.RecordTypes, name, keys.Of(name)),
             Application = application,
             Limits = limits,
             Log = log,

@@ -435,7 +435,7 @@ let rollback (cx: Context) (n: Node) : CsMember list =
             [ for v in copied -> Assign(Word(saved v), current v) ]
         )
         Method([ "<inheritdoc/>" ], "protected override void Undo()", List.map undo variables)
-        if Restarts.restartsFreely cx.Program n.Role && not stable.IsEmpty then
+        if Restarts.hasRestartStep cx.Program n.Role && not stable.IsEmpty then
             Arrow(
                 [ "<inheritdoc/>" ],
                 "protected override bool HasChangedStable()",

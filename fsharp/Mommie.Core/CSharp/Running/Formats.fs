@@ -360,8 +360,14 @@ let declarations (cx: Context) : CsDeclaration list =
          |> List.map (fun r -> cx.RoleSetName r.Name, Word("setting.SetOf(" + quote r.Set + ")")))
         @ (p.Constants
            |> List.map (fun c ->
+               let read =
+                   if Mommie.Core.Model.Addressees.onlyAddresses p c then
+                       "setting.Addressee"
+                   else
+                       "setting.Constant"
+
                cx.ConstantName c.Name,
-               Invoke(Word "setting.Constant", [], [ Word(quote c.Name); formatOf cx "this" Set.empty c.Type ])))
+               Invoke(Word read, [], [ Word(quote c.Name); formatOf cx "this" Set.empty c.Type ])))
 
     let opaque =
         p.OpaqueTypes

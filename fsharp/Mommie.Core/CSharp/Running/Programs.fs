@@ -131,11 +131,15 @@ let declaration (cx: Context) (hash: string) (mayGrow: string list) : CsDeclarat
                 match
                     p.Nodes
                     |> List.map _.Role
-                    |> List.filter (Mommie.Core.Model.Restarts.restartsFreely p)
+                    |> List.filter (Mommie.Core.Model.Restarts.hasRestartStep p)
                 with
                 | [] -> ()
                 | roles ->
                     Arrow([ "<inheritdoc/>" ], "public override " + list "string" + " RestartingRoles", texts roles)
+
+                    match roles |> List.collect (Mommie.Core.Model.Restarts.exemptSets p) |> List.distinct with
+                    | [] -> ()
+                    | sets -> Arrow([ "<inheritdoc/>" ], "public override " + list "string" + " ExemptSets", texts sets)
                 if hasOpaque then
                     Arrow(
                         [ "<inheritdoc/>" ],

@@ -142,8 +142,11 @@ let private restarts (cx: Context) (n: Node) : CsExpr list =
     let isGhost (v: Variable) : bool = cx.KeptGhosts.Contains(n.Role, v.Name)
 
     [
-        if Restarts.restartsFreely cx.Program n.Role then
+        if Restarts.hasRestartStep cx.Program n.Role then
             call state "AllowRestarts" [ names _.Stable; names isGhost ]
+
+            for set in Restarts.exemptSets cx.Program n.Role do
+                call state "ExemptFromRestarts" [ Word(Names.quote set) ]
     ]
 
 /// Declares the variables, outputs, transitions and application of a node.

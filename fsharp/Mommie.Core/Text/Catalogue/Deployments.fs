@@ -214,6 +214,14 @@ let entries: CatalogueEntry list =
             "C -> R : MATRIX(R, f); with FAULTS { R RESTART; }"
             "language.md, Restarts"
         entry
+            "MOM3040"
+            "the program can observe a TRUSTED party"
+            "In MODELs and in `prove`, every principal has a role. If a constant names a TRUSTED party, and the program or \
+             a property uses it other than to add verifiers or auditors to a PUBLISH, their results do not apply to the \
+             deployment, which is undecided. Bind the constant to a member of a role, or use it only in those slots."
+            "notary = z; with z : TRUSTED; and VAR PRINCIPAL last <- notary;"
+            "deployment.md, Constants and principals"
+        entry
             "MOM3101"
             "COVER is refuted"
             "No line covers a possible issuer-verifier pair or an auditor, or a trusted party is unreachable. The \

@@ -102,10 +102,10 @@ let private counters (e: Emission) (kind: FaultKind) (self: Expr) : (Expr * (str
 
         conj
             [
-                for clause in e.Program.Restarts |> List.filter (fun clause -> clause.Kind = bounded) do
-                    for most in Option.toList clause.AtMost do
-                        let count = Apply("Cardinality", [ Infix("\\cap", after, roleSet e clause.Role) ])
-                        Infix("<=", count, expr (outside e) most)
+                for limit in Restarts.limits e.Program kind do
+                    if limit.Counts = bounded then
+                        let count = Apply("Cardinality", [ Infix("\\cap", after, roleSet e limit.Role) ])
+                        Infix("<=", count, expr (outside e) limit.Most)
             ],
         (stateName e key, after)
 

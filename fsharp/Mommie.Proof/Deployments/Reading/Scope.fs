@@ -120,21 +120,40 @@ type internal Scope(program: Program, problems: List<Diagnostic>) =
             | _ -> false
         | a, b -> a = b
 
-    /// Whether one of these principals may restart.
+    /// The constants of the deployment, once they are bound.
+    member val Constants: (Binding list * Evaluator) option = None with get, set
+
+    /// Whether one of these principals may restart, within the bounds that the constants give.
     member this.MayRestart(who: Who) : bool =
+        let bindings = this.Constants |> Option.map fst |> Option.defaultValue []
+
+        let number (bound: Mommie.Core.Model.Tree.Expr) : int64 option =
+            match
+                this.Constants
+                |> Option.map (fun (_, values) -> values.Worth Set.empty None bound)
+            with
+            | Some(Worth.Integer n) -> Some n
+            | _ -> None
+
+        let ofPrincipal (name: string) : string list =
+            this.TryAtom name |> Option.bind _.Role |> Option.toList
+
         let ofConstant (name: string) : string list =
-            match (program.Constants |> List.find (fun c -> c.Name = name)).Type with
-            | Mommie.Core.Model.Types.TRole role
-            | Mommie.Core.Model.Types.TSet(Mommie.Core.Model.Types.TRole role) -> [ role ]
+            let declared = program.Constants |> List.find (fun c -> c.Name = name)
+
+            match bindings |> List.tryFind (fun b -> b.Constant = name), declared.Type with
+            | Some { Value = OnePrincipal p }, _ -> ofPrincipal p
+            | Some { Value = Principals ps }, _ -> List.collect ofPrincipal ps
+            | _, (TRole role | TSet(TRole role)) -> [ role ]
             | _ -> program.Roles |> List.map _.Name
 
         match who with
         | OfRole role -> [ role ]
-        | Principal name -> this.TryAtom name |> Option.bind _.Role |> Option.toList
+        | Principal name -> ofPrincipal name
         | ConstantPrincipal name
         | ConstantSet name -> ofConstant name
         | Everybody -> program.Roles |> List.map _.Name
-        |> List.exists (Mommie.Core.Model.Restarts.mayRestart program)
+        |> List.exists (Mommie.Core.Model.Restarts.canRestart program number)
 
     member this.Who(n: Name) : Who option =
         let roleBySet = program.Roles |> List.tryFind (fun r -> r.Set = n.Text)

@@ -299,6 +299,7 @@ let resolve
     List.iter (declarePrincipal scope program) (entriesOf SectionKind.Principals)
     let bound = Constants.constants scope program (entriesOf SectionKind.Constants)
     let bindings = bound.Bindings
+    scope.Constants <- Some(bindings, bound.Evaluator)
 
     problems.AddRange(
         Quorums.empty program bindings (Assumptions.withFixedSizes program bound.Evaluator >> bound.Number)

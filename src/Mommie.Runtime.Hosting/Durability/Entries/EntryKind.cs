@@ -65,4 +65,7 @@ internal enum EntryKind : byte
 
     /// <summary>A start, an orderly stop or a restart step of a node that may RESTART.</summary>
     Life = 25,
+
+    /// <summary>The entries that follow refuse TRUSTED parties in values.</summary>
+    Outsiders = 30,
 }

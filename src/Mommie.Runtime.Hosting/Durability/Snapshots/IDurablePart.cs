@@ -23,6 +23,9 @@ internal enum SectionKind : byte
 
     /// <summary>Whether a node that may RESTART has stopped in order.</summary>
     Lives = 7,
+
+    /// <summary>That the node refuses TRUSTED parties in values, and whether its state has one from before.</summary>
+    Outsiders = 10,
 }
 
 /// <summary>State of the host with a section of its own in snapshots, and perhaps WAL entries. Called on the event loop.</summary>

@@ -29,6 +29,9 @@ public abstract partial class NodeCore
     public void Publish(Publication publication)
     {
         ArgumentNullException.ThrowIfNull(publication);
+
+        // Only hand-written bodies can make up a principal. Generated ones publish through their tables.
+        Outsiders?.Require(publication.Record, publication.Record.RecordName);
         var table = tables[publication.Record.GetType()];
         var citing = publication
             .Citing.Select(c => tables.GetValueOrDefault(c.Record.GetType())?.Find(c))
@@ -66,5 +69,16 @@ public abstract partial class NodeCore
     /// <summary>An OUTPUT of a body.</summary>
     /// <param name="output">Its name.</param>
     /// <param name="arguments">Its arguments.</param>
-    protected void Emit(string output, params object[] arguments) => effects.Emit(new(output, arguments));
+    protected void Emit(string output, params object[] arguments)
+    {
+        if (Outsiders is { } outsiders)
+        {
+            foreach (var argument in arguments)
+            {
+                outsiders.Require(argument, output);
+            }
+        }
+
+        effects.Emit(new(output, arguments));
+    }
 }

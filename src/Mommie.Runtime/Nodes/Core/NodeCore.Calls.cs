@@ -24,17 +24,37 @@ public abstract partial class NodeCore
             throw new ArgumentException($"{Role} has no INPUT {call.Port}", nameof(call));
         }
 
+        if (Outsiders?.Objection(call) is { } objection)
+        {
+            throw new ArgumentException(objection, nameof(call));
+        }
+
         Witness?.Called(Me, call);
         queue.Add(call);
     }
 
     /// <inheritdoc/>
-    public NodeCall? Parse(string text, out string? error) => Readers.Parse(text, out error);
+    public NodeCall? Parse(string text, out string? error)
+    {
+        var call = Readers.Parse(text, out error);
+        if (call is null || Outsiders?.Objection(call) is not { } objection)
+        {
+            return call;
+        }
+
+        error = objection;
+        return null;
+    }
 
     /// <inheritdoc/>
     public ReadOnlyMemory<byte> Encode(NodeCall call)
     {
         ArgumentNullException.ThrowIfNull(call);
+        if (Outsiders?.Objection(call) is { } objection)
+        {
+            throw new SpecificationException(objection);
+        }
+
         writer.Reset();
         Readers.Write(writer, call);
         return writer.ToArray();
@@ -44,7 +64,7 @@ public abstract partial class NodeCore
     public NodeCall? Decode(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes, Principals);
-        return Readers.Read(ref reader);
+        return Readers.Read(ref reader) is { } call && Outsiders?.Objection(call) is null ? call : null;
     }
 
     /// <inheritdoc/>

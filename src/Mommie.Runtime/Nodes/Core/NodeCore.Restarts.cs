@@ -9,8 +9,13 @@ public abstract partial class NodeCore : IRestartable
     private long stableChanges;
     private int? firingLimit;
 
-    // An application that cannot be saved cannot be emptied either.
-    IRestartable? INodeCore.Restartable => state?.Restarts is not null && CanSnapshot ? this : null;
+    /// <summary>
+    /// The restart step, also of an exempt node, whose log may have it from an earlier release. An application that cannot be
+    /// saved cannot be emptied either.
+    /// </summary>
+    internal IRestartable? RestartStep => state?.Restarts is not null && CanSnapshot ? this : null;
+
+    IRestartable? INodeCore.Restartable => state is { IsExempt: false } ? RestartStep : null;
 
     IReadOnlyList<string> IRestartable.StableVariables => state!.Restarts!.Stable;
 

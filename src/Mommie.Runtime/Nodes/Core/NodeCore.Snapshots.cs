@@ -72,6 +72,11 @@ public abstract partial class NodeCore
             throw new SnapshotException($"{Me} cannot load its snapshot: {e.Message}", e);
         }
 
+        if (Outsiders is { IsRecorded: false } outsiders)
+        {
+            NoteStored(outsiders);
+        }
+
         return Now;
     }
 
@@ -107,6 +112,15 @@ public abstract partial class NodeCore
 
     private static void ForgetDeadlines(CoreState declared) =>
         declared.Transitions.ForEach(part => part.Transition.ForgetDeadlines());
+
+    // The tables have noted their statements.
+    private void NoteStored(Outsiders outsiders)
+    {
+        foreach (var value in Values().Select(v => v.Value).Concat(WaitingCalls.SelectMany(call => call.Arguments)))
+        {
+            outsiders.NoteStored(value);
+        }
+    }
 
     private CoreState RequireSnapshots() =>
         SnapshotObstacle is { } obstacle

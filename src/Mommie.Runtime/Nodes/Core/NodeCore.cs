@@ -43,6 +43,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
         JoinQuotas = new(Budgets);
         Collector = new(this);
         Setting = setting;
+        Outsiders = setting.Outsiders;
         durations = setting.Durations;
         Principals = new(setting.Principals);
         writer = new(Principals) { Interned = this };
@@ -111,6 +112,9 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     internal bool HoldsOneByOne { get; set; }
 
     internal NodeSetting Setting { get; }
+
+    /// <inheritdoc cref="NodeSetting.Outsiders"/>
+    internal Outsiders? Outsiders { get; }
 
     internal ChunkStore? Chunks => Setting.Chunks;
 

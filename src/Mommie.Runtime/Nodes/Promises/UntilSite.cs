@@ -187,7 +187,9 @@ public sealed class UntilSite<TRecord, TCaptured> : IUntilSite
     private bool TryDecode(ReadOnlyMemory<byte> bytes, bool isStored, [NotNullWhen(true)] out TRecord? record)
     {
         var reader = new WireReader(bytes.Span, core.Principals) { IsStored = isStored };
-        return recordFormat.TryRead(ref reader, out record) && reader.Rest.IsEmpty;
+        return recordFormat.TryRead(ref reader, out record)
+            && reader.Rest.IsEmpty
+            && (isStored || core.Outsiders?.Objection(record) is null);
     }
 
     private void Remember(Said<TRecord> said, ReadOnlyMemory<byte> bytes)

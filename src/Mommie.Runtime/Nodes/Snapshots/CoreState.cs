@@ -8,7 +8,9 @@ namespace Mommie.Runtime.Nodes.Snapshots;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class CoreState
 {
-    internal CoreState(NodeCore core) => Outputs = new(core);
+    private readonly NodeCore core;
+
+    internal CoreState(NodeCore core) => (this.core, Outputs) = (core, new(core));
 
     internal CallReaders Outputs { get; }
 
@@ -23,11 +25,18 @@ public sealed class CoreState
     /// <summary>Null unless the node's role may RESTART.</summary>
     internal RestartClause? Restarts { get; private set; }
 
+    /// <summary>Whether a bound on restarts applies to the node, so that it must not take the step.</summary>
+    internal bool IsExempt { get; private set; }
+
     /// <summary>Declares that the node may take the restart step.</summary>
     /// <param name="stable">The names of its STABLE variables.</param>
     /// <param name="ghosts">Those of the ghost variables that it keeps in a simulation.</param>
     public void AllowRestarts(IReadOnlyList<string> stable, IReadOnlyList<string> ghosts) =>
         Restarts = new(stable, ghosts);
+
+    /// <summary>Declares that the members of a role are excepted from <see cref="AllowRestarts"/>.</summary>
+    /// <param name="set">The name of the role's set.</param>
+    public void ExemptFromRestarts(string set) => IsExempt |= core.Setting.SetOf(set).Contains(core.Me);
 
     /// <summary>Declares a variable.</summary>
     /// <typeparam name="T">Its type.</typeparam>

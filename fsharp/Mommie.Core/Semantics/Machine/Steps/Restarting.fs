@@ -44,13 +44,14 @@ type Restarter(started: Started) =
     let places: CounterPlaces = world.Counters
     let ctx: Context = context started
 
-    let members (clause: Fault) : Value =
-        world.Roles.TryFind clause.Role |> Option.defaultValue emptySet
+    let members (role: string) : Value =
+        world.Roles.TryFind role |> Option.defaultValue emptySet
 
+    // Every limit binds an amnesia step. `tallies` selects those of a plain restart.
     let bounds: (FaultKind * Value * int64) list =
         [
-            for clause in world.Program.Restarts do
-                for most in Option.toList clause.AtMost -> clause.Kind, members clause, atMost started most
+            for limit in Restarts.limits world.Program FaultKind.Amnesia ->
+                limit.Counts, members limit.Role, atMost started limit.Most
         ]
 
     let nodesOf (principal: Value) : Instance[] =
@@ -113,7 +114,7 @@ type Restarter(started: Started) =
 
         let isCovered (kind: Trace.StepKind) : bool =
             world.Program.Restarts
-            |> List.exists (fun clause -> clause.Kind = faultOf kind && contains (members clause) node.Principal)
+            |> List.exists (fun clause -> clause.Kind = faultOf kind && contains (members clause.Role) node.Principal)
 
         [
             for kind in [ Trace.StepKind.Restart; Trace.StepKind.Amnesia ] do

@@ -34,7 +34,10 @@ public sealed partial class StatementTable<TRecord>
         }
 
         var shared = Unsafe.As<TRecord>(tally?.Record) ?? SharedRecord(statement, entry);
-        if ((shared ?? Decode(statement, isStored: false)) is not { } record)
+        if (
+            (shared ?? Decode(statement, isStored: false)) is not { } record
+            || core.Outsiders?.Objection(record) is not null
+        )
         {
             return Intake.Malformed;
         }

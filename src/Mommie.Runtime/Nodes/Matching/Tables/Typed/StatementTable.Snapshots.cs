@@ -12,6 +12,7 @@ public sealed partial class StatementTable<TRecord>
             return null;
         }
 
+        core.Outsiders?.NoteStored(record);
         var held = NewHeld()
             .Fill(statement, record, envelopes.Of(this, statement, payer, core), MayContainRoot(statement));
         held.IsRetired = isRetired;

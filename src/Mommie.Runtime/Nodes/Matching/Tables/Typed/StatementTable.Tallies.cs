@@ -73,6 +73,7 @@ public sealed partial class StatementTable<TRecord>
         if (
             !isPaid
             || core.Witness is not null
+            || core.Outsiders is { AreInState: true }
             || !core.Rules.CompactsMatches
             || IsDead(envelope, Unsafe.As<TRecord>(tally.Record))
         )

@@ -1,0 +1,79 @@
+using Mommie.Api;
+using Mommie.Cluster;
+using Mommie.Nodes.Tests.Chunks;
+using Mommie.Runtime.Hosting.Nodes;
+using Mommie.Runtime.Modules.Logs;
+using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Nodes;
+using Xunit;
+
+namespace Mommie.Nodes.Tests.Durability;
+
+/// <summary>Nodes in virtual time whose logs outlive them, so that another version of the code can continue from them.</summary>
+internal sealed class StoredCluster : IDisposable
+{
+    private readonly string root = Directory.CreateTempSubdirectory("mommie-stored-").FullName;
+    private readonly HashSet<string> started = [];
+
+    internal StoredCluster(string program, string deployment, NodeProgram code)
+    {
+        // Flushes are synchronous, and so is what follows them.
+        SynchronizationContext.SetSynchronizationContext(null);
+        var prepared = Preparation.Prepare(
+            new("test.mommie", program),
+            new("test.deploy", deployment),
+            new() { FirstAddress = null, Plan = new() },
+            new Progress<Progress>(),
+            TestContext.Current.CancellationToken
+        );
+        Assert.True(prepared.Plan is not null, string.Join("\n", prepared.Diagnostics.Select(d => d.Message)));
+        Plan = prepared.Plan;
+        Peers = new(Plan, code);
+    }
+
+    internal Plan Plan { get; }
+
+    internal VirtualPeers Peers { get; }
+
+    /// <summary>Starts a node from its log. If it was running, that is a crash.</summary>
+    internal Node Start(string name)
+    {
+        var isFirst = started.Add(name);
+        if (!isFirst)
+        {
+            Peers[name].Stop();
+            Peers[name].Setup.Log!.Dispose();
+        }
+
+        var directory = new LogDirectory(Path.Combine(root, name));
+        if (!StatementLog.Open(directory, new("p", "d", "e", name), isFirst, out var log, out var error, Now, Now))
+            throw new LogException(error);
+        Peers.Start(name, log: log);
+        Peers.Run(100);
+        return Peers[name];
+    }
+
+    /// <summary>Stops a node in order, which replaces its log with a snapshot.</summary>
+    internal void Stop(string name) => Assert.True(Peers[name].StopAsync().GetAwaiter().GetResult());
+
+    internal void Call(string name, string call)
+    {
+        Peers.Call(name, call);
+        Peers.Run(1000);
+    }
+
+    internal string Value(string name, string variable) =>
+        Peers[name].Core.Variables().Single(v => v.Name == variable).Value;
+
+    public void Dispose()
+    {
+        Peers.Dispose();
+        Directory.Delete(root, recursive: true);
+    }
+
+    private static Task Now(Action action)
+    {
+        action();
+        return Task.CompletedTask;
+    }
+}
