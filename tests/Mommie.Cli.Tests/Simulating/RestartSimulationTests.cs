@@ -48,7 +48,8 @@ public sealed class RestartSimulationTests : IDisposable
     {
         var bounded = Program
             .Replace("STABLE VAR Int issued", "VAR Int issued", StringComparison.Ordinal)
-            .Replace("D RESTART;", "D RESTART; D RESTART AT MOST 0;", StringComparison.Ordinal);
+            .Replace("ROLE Dispenser D;", "ROLE Site S; ROLE Dispenser D SUBSET OF S;", StringComparison.Ordinal)
+            .Replace("D RESTART;", "S RESTART; D RESTART AT MOST 0;", StringComparison.Ordinal);
         var run = Simulate(scratch.Write("Tickets.mommie", bounded));
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
     }

@@ -93,7 +93,7 @@ public sealed class TrustedPartyTests
 
     private static void AssertVerdict(VerifyReport report, bool isProved, string code)
     {
-        var codes = report.Diagnostics.Concat(report.Deployments.SelectMany(d => d.Diagnostics)).Select(d => d.Code);
+        var codes = report.Diagnostics.Select(d => d.Code);
         Assert.Equal(
             (isProved, !isProved),
             (report.Deployments.Any(d => d.Verdict == ProofVerdict.Proved), codes.Contains(code))
