@@ -25,7 +25,6 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
     private readonly PriorityQueue<Action, (TimeSpan, long)> events = new();
     private readonly Dictionary<string, Node> nodes = [];
     private readonly HostLimits limits;
-    private readonly NodeProgram program;
     private readonly KeySet keys;
     private long order;
 
@@ -39,10 +38,13 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
 
     /// <summary>Starts no node yet.</summary>
     public VirtualPeers(Plan plan, NodeProgram program, HostLimits? limits = null) =>
-        (Plan, this.program, this.limits, keys) = (plan, program, limits ?? new(), KeySet.Create(plan));
+        (Plan, Program, this.limits, keys) = (plan, program, limits ?? new(), KeySet.Create(plan));
 
     /// <summary>The plan of the nodes that start from now on.</summary>
     public Plan Plan { get; set; }
+
+    /// <summary>The code of the nodes that start from now on.</summary>
+    public NodeProgram Program { get; set; }
 
     public TimeSpan Now { get; private set; }
 
@@ -70,11 +72,11 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
         var setup = new NodeSetup
         {
             Plan = Plan,
-            Program = program,
+            Program = Program,
             Self = new(name),
             Notary = new Notary(
                 Plan,
-                program.RecordTypes,
+                Program.RecordTypes,
                 name,
                 keys.Of(name),
                 Notary.DefaultEvidenceBytes,

@@ -68,4 +68,7 @@ internal enum EntryKind : byte
 
     /// <summary>A ticket, or an attestation that no logged message causes.</summary>
     Attesting = 26,
+
+    /// <summary>The entries that follow refuse TRUSTED parties in values.</summary>
+    Outsiders = 30,
 }

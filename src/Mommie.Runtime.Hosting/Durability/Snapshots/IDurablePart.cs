@@ -26,6 +26,9 @@ internal enum SectionKind : byte
 
     /// <summary>The tickets of attestations.</summary>
     Tickets = 8,
+
+    /// <summary>That the node refuses TRUSTED parties in values, and whether its state has one from before.</summary>
+    Outsiders = 10,
 }
 
 /// <summary>State of the host with a section of its own in snapshots, and perhaps WAL entries. Called on the event loop.</summary>
