@@ -98,14 +98,65 @@ public sealed class KnowledgeTests
         Assert.Equal(invented.ToString(), found.Actual);
     }
 
-    private static void Count(Func<Statement[], Statement[]> cite)
+    [Fact]
+    public void A_report_marks_the_missing_citations() =>
+        Assert.Equal(
+            "[s1, {s1, s2, s3}, {a1}] Vote(0, ink, 4)\n[s2, {s1, s2, s3}, {a1}] Vote(1, ink, 7) (missing)",
+            OnlyDifference(() => Count(pool => pool[..1])).Expected
+        );
+
+    [Fact]
+    public void One_match_is_enough_unless_all_citations_are_required()
     {
-        Statement[] votes =
+        Statement[] entries = [EntryOf(Clerk.S2, Ink), EntryOf(Clerk.S3, Ink)];
+        Count(pool => pool[..^1], Assertions.On(), entries);
+        Count(pool => pool, Assertions.On().WithAllCitations(), entries);
+        var found = OnlyDifference(() => Count(pool => pool[..^1], Assertions.On().WithAllCitations(), entries));
+        Assert.Equal($"{entries[0]}\n{entries[1]} (missing)", found.Expected);
+        Assert.Equal(LineOf("FORALL x IN chosen"), found.Line);
+    }
+
+    [Fact]
+    public void What_no_receiver_would_get_need_not_be_cited() =>
+        Count(
+            pool => pool[..3],
+            Assertions.On().WithAllCitations(),
+            EntryOf(Clerk.S2, Ink),
+            EntryOf(Clerk.S2, Paper),
+            EntryOf(Clerk.A1, Ink),
+            EntryOf(Clerk.S3, Ink) with { Auditors = Auditors.NoOne }
+        );
+
+    [Fact]
+    public void A_citation_must_keep_the_receiver_as_an_auditor()
+    {
+        Statement[] entries = [EntryOf(Clerk.S2, Ink), EntryOf(Clerk.S3, Ink)];
+        var weakened = entries[1] with { Auditors = Auditors.NoOne };
+        var found = OnlyDifference(() =>
+            Count(pool => [.. pool[..^1], weakened], Assertions.On().WithAllCitations(), entries)
+        );
+        Assert.EndsWith($"{entries[1]} (missing)", found.Expected, StringComparison.Ordinal);
+    }
+
+    private static Statement EntryOf(Principal issuer, Item item) => Said(issuer, new Entry(issuer, 1, item), Clerk.A1);
+
+    private static void Count(
+        Func<Statement[], Statement[]> cite,
+        Assertions? assertions = null,
+        params Statement[] entries
+    )
+    {
+        Statement[] held =
         [
             Said(Clerk.S1, new Vote(0, Ink, 4), Clerk.A1),
             Said(Clerk.S2, new Vote(1, Ink, 7), Clerk.A1),
+            .. entries,
         ];
-        var node = new Clerk(new StatementPool(votes)) { Weights = Clerks.Select(c => (c, 3L)).ToValueMap() };
+        var node = new Clerk(new StatementPool(held))
+        {
+            Weights = Clerks.Select(c => (c, 3L)).ToValueMap(),
+            Chosen = [Ink],
+        };
         var hand = new ClerkCount
         {
             Hand = (node, q, v) =>
@@ -113,12 +164,12 @@ public sealed class KnowledgeTests
                 node.Lock = (7, true);
                 node.Weights = ValueMap.Of((Clerk.S1, 4L), (Clerk.S2, 7L), (Clerk.S3, 3L));
                 node.Publish(
-                    new Publication(node.Constants.A, Auditors.NoOne, new Sum(Ink, 7)) { Citing = [.. cite(votes)] }
+                    new Publication(node.Constants.A, Auditors.NoOne, new Sum(Ink, 7)) { Citing = [.. cite(held)] }
                 );
             },
         };
         hand.Run(
-            Assertions.On(),
+            assertions ?? Assertions.On(),
             node,
             [Clerk.S1, Clerk.S2],
             new VotePartItem(Ink),

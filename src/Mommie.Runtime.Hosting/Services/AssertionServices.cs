@@ -35,6 +35,12 @@ public static class AssertionServices
     private static Assertions Create(IServiceProvider provider)
     {
         var options = provider.GetRequiredService<IOptions<AssertionOptions>>().Value;
+        var assertions = InMode(options, provider);
+        return options.AllCitations ? assertions.WithAllCitations() : assertions;
+    }
+
+    private static Assertions InMode(AssertionOptions options, IServiceProvider provider)
+    {
         var trace = provider.GetService<ITraceSink>();
         if (options.Rate == 0)
         {

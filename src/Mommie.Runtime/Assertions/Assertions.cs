@@ -64,6 +64,9 @@ public sealed class Assertions
     /// </summary>
     public int MaxAlternatives { get; }
 
+    /// <summary>Whether a body must cite all that its body spec cites; see <see cref="WithAllCitations"/>.</summary>
+    public bool RequiresAllCitations { get; private init; }
+
     /// <summary>How many runs have been checked.</summary>
     public long Checked => Interlocked.Read(ref steps);
 
@@ -119,6 +122,14 @@ public sealed class Assertions
         var mode = rate < 1 ? AssertionMode.Sampled : AssertionMode.On;
         return new(mode, rate, seed, trace, maxAlternatives, handler);
     }
+
+    /// <summary>
+    /// Assertions with the same settings, under which a body must cite every match of a CITING pattern that a receiver may
+    /// audit, as <c>verify</c> assumes. Otherwise one match, or one quorum, is enough.
+    /// </summary>
+    /// <returns>The assertions, with counters of their own.</returns>
+    public Assertions WithAllCitations() =>
+        new(Mode, Rate, seed, Trace, MaxAlternatives, report) { RequiresAllCitations = true };
 
     /// <summary>Decides whether the next run is checked. Allocates nothing.</summary>
     /// <returns>Whether it is.</returns>
@@ -217,7 +228,7 @@ public sealed class Assertions
         }
     }
 
-    private static (List<Difference> Differences, bool Whole) RunOnce<TNode>(
+    private (List<Difference> Differences, bool Whole) RunOnce<TNode>(
         TransitionPlace place,
         TNode body,
         Action<TNode> spec,
@@ -226,6 +237,7 @@ public sealed class Assertions
         where TNode : NodeRecorder
     {
         var run = (TNode)body.Replay(choices);
+        run.RequiresAllCitations = RequiresAllCitations;
         run.At(place.Line);
         try
         {

@@ -62,6 +62,10 @@ public sealed class BodyAssertionException : Exception
             text.Append($"  {difference.Title} ({place.At(difference.Line)})\n");
             text.Append($"    expected  {Indented(difference.Expected, 14)}\n");
             text.Append($"    actual    {Indented(difference.Actual, 14)}\n");
+            if (difference.Kind != DifferenceKind.Assert && difference.Expected == difference.Actual)
+            {
+                text.Append("    These values print alike but are not equal; check Equals and ToString of your types.\n");
+            }
         }
 
         if (note is not null)

@@ -75,6 +75,9 @@ public abstract class NodeRecorder : INode
 
     internal bool HasKnowledge { get; }
 
+    /// <summary>For a body spec: see <see cref="Assertions.RequiresAllCitations"/>.</summary>
+    internal bool RequiresAllCitations { get; set; }
+
     internal IReadOnlyList<RecordedPublication> Publications => published;
 
     internal IReadOnlyList<(string Text, string Name, int Line)> OutputList => outputs;
@@ -105,7 +108,7 @@ public abstract class NodeRecorder : INode
         Publish(new Publication(verifiers, auditors, record));
         if (body is not null && HasKnowledge)
         {
-            CheckCitations(published[^1].AsStatement(Me), citing, body);
+            violations.AddRange(CitationCheck.Differences(this, body, published[^1].AsStatement(Me), citing));
         }
     }
 
@@ -192,9 +195,9 @@ public abstract class NodeRecorder : INode
         if (body is not null)
         {
             var place = outputs.Count - 1;
-            var actual = place < body.outputs.Count ? body.outputs[place].Text : "nothing emitted";
-            if (actual != text)
+            if (!body.HasEmitted(place, output, arguments))
             {
+                var actual = place < body.outputs.Count ? body.outputs[place].Text : "nothing emitted";
                 var difference = new Difference(DifferenceKind.Output, output, text, actual, line);
                 if (Choices.IsRetry)
                 {
@@ -206,30 +209,8 @@ public abstract class NodeRecorder : INode
         }
     }
 
-    // CITING is evaluated when PUBLISH runs: both here and in what the body cited with the same statement.
-    private void CheckCitations(Statement said, IReadOnlyList<Citation> citing, NodeRecorder body)
-    {
-        var same = body.published.Where(p => p.AsStatement(Me) == said).ToList();
-        if (same.Count == 0)
-        {
-            return;
-        }
-
-        var cited = same.SelectMany(p => p.What.Citing).ToArray();
-        var actual = cited.Length == 0 ? "nothing cited" : string.Join("\n", cited.Select(c => c.ToString()));
-        foreach (var citation in citing.Where(c => c.IsIn(Knowledge) && !c.IsIn(new StatementPool(cited))))
-        {
-            violations.Add(
-                new(
-                    DifferenceKind.Citation,
-                    said.Record.RecordName,
-                    "the evidence that the body spec cites here",
-                    actual,
-                    citation.Line
-                )
-            );
-        }
-    }
+    private bool HasEmitted(int place, string output, object?[] arguments) =>
+        place < emitted.Count && emitted[place].Port == output && emitted[place].Arguments.SequenceEqual(arguments);
 }
 
 /// <summary>A publication and the line of the program that makes it.</summary>

@@ -101,6 +101,12 @@ public static class Patterns
             yield break;
         }
 
+        if (knowledge is CitationMatches cited)
+        {
+            cited.Collect(condition);
+            yield break;
+        }
+
         var core = knowledge as NodeCore;
         foreach (var statement in (knowledge ?? NoKnowledge.Instance).Statements(typeof(TRecord)))
         {

@@ -48,6 +48,20 @@ public sealed class AssertionServiceTests
     }
 
     [Fact]
+    public void All_citations_are_required_only_on_request()
+    {
+        var logger = new RecordingLogger();
+        using var usual = Services(logger, new() { ["Throw"] = "true" });
+        Assert.False(usual.GetRequiredService<Assertions>().RequiresAllCitations);
+
+        using var strict = Services(logger, new() { ["AllCitations"] = "true" });
+        var assertions = strict.GetRequiredService<Assertions>();
+        Assert.True(assertions.RequiresAllCitations);
+        Differ(assertions);
+        Assert.Single(logger.Messages);
+    }
+
+    [Fact]
     public async Task Nodes_use_the_assertions_of_their_host()
     {
         await using var cluster = new Cluster(replicas: 1);

@@ -1,0 +1,65 @@
+namespace Mommie.Runtime;
+
+/// <summary>Compares what a body cites with the CITING of its body spec.</summary>
+internal static class CitationCheck
+{
+    /// <summary>The differences for one PUBLISH of the body spec; none if the body did not publish the carrier.</summary>
+    internal static IEnumerable<Difference> Differences(
+        NodeRecorder spec,
+        NodeRecorder body,
+        Statement carrier,
+        IReadOnlyList<Citation> citing
+    )
+    {
+        var same = body.Publications.Where(p => p.AsStatement(body.Me) == carrier).ToList();
+        if (same.Count == 0 || citing.Count == 0)
+        {
+            yield break;
+        }
+
+        var cited = same.SelectMany(p => p.What.Citing).ToArray();
+        var pool = new StatementPool(cited);
+        foreach (var citation in citing.Where(c => !IsSatisfied(c, spec, pool, carrier)))
+        {
+            yield return new(
+                DifferenceKind.Citation,
+                carrier.Record.RecordName,
+                Expected(CitationMatches.Of(citation, spec.Knowledge), CitationMatches.Of(citation, pool), carrier),
+                cited.Length == 0 ? "nothing cited" : string.Join("\n", cited.Select(c => c.ToString())),
+                citation.Line
+            );
+        }
+    }
+
+    private static bool IsSatisfied(Citation citation, NodeRecorder spec, StatementPool cited, Statement carrier)
+    {
+        if (!spec.RequiresAllCitations)
+        {
+            return IsProved();
+        }
+
+        var sent = CitationMatches.Of(citation, cited);
+        return CitationMatches.Of(citation, spec.Knowledge).All(match => ReachesAll(match, sent, carrier))
+            && !Patterns.IsDefinedAndTrue(() => !IsProved());
+
+        bool IsProved() => !citation.IsIn(spec.Knowledge) || citation.IsIn(cited);
+    }
+
+    // A citation is promised to the carrier's verifiers that may audit it, except the two issuers.
+    private static bool ReachesAll(Statement match, List<Statement> sent, Statement carrier) =>
+        carrier
+            .Verifiers.Where(n => n != carrier.Issuer && n != match.Issuer && match.Auditors.Contains(n))
+            .All(n => sent.Exists(s => SaysTheSame(s, match) && s.Auditors.Contains(n)));
+
+    private static bool SaysTheSame(Statement a, Statement b) => a.Issuer == b.Issuer && a.Record.Equals(b.Record);
+
+    private static string Expected(List<Statement> matches, List<Statement> sent, Statement carrier)
+    {
+        var lines = matches.Select(match =>
+            sent.Exists(s => SaysTheSame(s, match)) && ReachesAll(match, sent, carrier)
+                ? match.ToString()
+                : $"{match} (missing)"
+        );
+        return string.Join("\n", lines);
+    }
+}
