@@ -10,8 +10,9 @@ open Mommie.Core.Semantics
 open Mommie.Checking
 open Mommie.Checking.Scenarios
 open Mommie.Checking.Firings.Features
+open Mommie.Checking.Firings.Selection
 
-/// The work of the first round for each transition, over all instances, in the units of `Swarm`.
+/// The work of the first round, and again of the variants, for each transition, over all instances, in the units of `Swarm`.
 let private effortPerTransition: int64 = 300_000L
 
 /// Each round's factor, and which bodies call for it.
@@ -50,6 +51,17 @@ let private instances (cancel: CancellationToken) (program: Program) : (string *
                 m.Principals |> List.map (fun (role, members) -> $"{members.Length} {role}")
 
             $"""an instance with {String.concat ", " sizes}""", m
+    ]
+
+/// The variants of a MODEL and of a synthesised instance, with their titles.
+let private variants (program: Program) : (string * Model) list =
+    let synthesiser = Instances.Synthesiser program
+    let synthesised = Seq.init Instances.shapes synthesiser.Instance |> Seq.tryPick id
+
+    [
+        for model in List.truncate 1 synthesiser.Widened @ Option.toList synthesised do
+            for difference, variant in Variations.ofModel program model do
+                $"an instance with {difference}", variant
     ]
 
 /// Firings that read the pool are taken from a second plan, which delivers statements one by one. It has no Byzantine
@@ -111,35 +123,48 @@ let private describe (selections: Map<string * string option, Selection>) (node:
         :: written
     | _ -> written
 
+let private walkers
+    (cancel: CancellationToken)
+    (program: Program)
+    (watch: string -> Start.Started -> Swarm.IWatcher)
+    (models: (string * Model) list)
+    : Swarm.Walker list =
+    [
+        for index, (title, model) in List.indexed models do
+            for plan in plans program model (int64 index) do
+                yield! Option.toList (Swarm.Walker.Of(plan, int64 index, watch title >> Some, cancel))
+    ]
+
+let private explore (effort: int64) (walkers: Swarm.Walker list) : unit =
+    for walker in walkers do
+        walker.Explore(effort / int64 walkers.Length, maxLength, ignore)
+
 /// The firings of every body. `percent` scales the effort.
 let collect (percent: int) (cancel: CancellationToken) (program: Program) : SampledFirings.Body list =
     let selections =
-        program.Nodes
-        |> List.collect bodiesOf
-        |> List.map (fun (key, body) -> key, Selection body)
-        |> Map
+        Map
+            [
+                for node in program.Nodes do
+                    for key, body in bodiesOf node -> key, Selection(program, node, body)
+            ]
 
-    let walkers =
-        [
-            for index, (title, model) in List.indexed (instances cancel program) do
-                let watch (started: Start.Started) : Swarm.IWatcher option =
-                    Some(Recorder.Watcher(started, title, fun key -> selections[key]))
+    let watch (title: string) (started: Start.Started) : Swarm.IWatcher =
+        Recorder.Watcher(started, title, fun key -> selections[key])
 
-                for plan in plans program model (int64 index) do
-                    yield! Option.toList (Swarm.Walker.Of(plan, int64 index, watch, cancel))
-        ]
+    let watchGuarded (title: string) (started: Start.Started) : Swarm.IWatcher =
+        started.Compiler.Observe <- Variations.guard
+        watch title started
 
     let effort =
-        effortPerTransition
-        * int64 (Math.Clamp(selections.Count, 2, 10))
-        * int64 percent
-        / 100L
-        / int64 (max 1 walkers.Length)
+        effortPerTransition * int64 (Math.Clamp(selections.Count, 2, 10)) * int64 percent / 100L
+
+    let usual = walkers cancel program watch (instances cancel program)
 
     for factor, isNeeded in rounds do
         if Seq.exists isNeeded selections.Values then
-            for walker in walkers do
-                walker.Explore(effort * factor, maxLength, ignore)
+            explore (effort * factor) usual
+
+    explore effort (walkers cancel program watchGuarded (variants program))
 
     for model in program.Models do
         Directed.search cancel (fun key -> selections[key]) program model

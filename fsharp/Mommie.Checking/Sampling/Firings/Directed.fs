@@ -9,6 +9,7 @@ open Mommie.Core.Semantics
 open Mommie.Checking
 open Mommie.Checking.Scenarios
 open Mommie.Checking.Firings.Features
+open Mommie.Checking.Firings.Selection
 
 /// The states of each search.
 let private maxStates: int64 = 8_000L

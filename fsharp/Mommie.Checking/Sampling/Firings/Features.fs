@@ -1,4 +1,4 @@
-/// Which firings of a body are worth a test: those that show something new, and a uniform sample of the others.
+/// What the firings of a body can show.
 module internal Mommie.Checking.Firings.Features
 
 open System
@@ -7,7 +7,19 @@ open Mommie.Core.Text
 open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Value
-open Mommie.Core.Semantics.SampledFirings
+
+/// A way to count the statements that a CITING pattern sends.
+[<RequireQualifiedAccess>]
+type Tally =
+    | Statements
+    | Issuers
+    | Records
+    /// those beyond the first of each issuer
+    | Repeated
+    /// those that the trigger did not use
+    | Unused
+    | Own
+    | Lies
 
 /// Something that a firing shows. A body's expressions are numbered in the order of `expressions`.
 [<RequireQualifiedAccess>]
@@ -22,6 +34,27 @@ type Feature =
     | Maps of (int * bool) list list
     /// the set of branches taken, hashed
     | Path of uint64
+    /// the `magnitude` of an integer that is not small
+    | Magnitude of expression: int * magnitude: int
+    /// a difference of at most 1 between large integers
+    | Close of expression: int * difference: int64 * magnitude: int
+    /// of a division: the remainder as 0, 1, -1 for the greatest or 2 for another, and the quotient from -1 to 2
+    | Division of expression: int * remainder: int64 * quotient: int64
+    /// what the CITING pattern at a line and column sends
+    | Cited of line: int * column: int * tally: Tally * count: int
+
+/// Where narrower types end: a digit, a byte, 16, 31 and 32 bits, and the integers of a double.
+let private limits: int64[] =
+    [| 9L; 255L; 65_535L; (1L <<< 31) - 1L; (1L <<< 32) - 1L; 1L <<< 53 |]
+
+/// How many of the `limits` the number exceeds, with its sign.
+let magnitude (number: int64) : int =
+    let mutable exceeded = 0
+
+    while exceeded < limits.Length && (number > limits[exceeded] || number < -limits[exceeded]) do
+        exceeded <- exceeded + 1
+
+    sign number * exceeded
 
 /// Tells apart the values at which code tends to go wrong: truth values, small integers and sizes, NIL, members of an ENUM.
 let abstraction (value: Value) : int64 =
@@ -52,6 +85,35 @@ let expressions (body: Statement list) : Expr[] =
     |> Seq.collect Walk.statementExprs
     |> Seq.collect Walk.all
     |> Array.ofSeq
+
+/// The expressions of the FUNCTIONs that some of these call, directly or not. Both lists include subexpressions.
+let rec called (functions: Function list) (callers: Expr list) : Expr list =
+    let isCalled (f: Function) : bool =
+        callers
+        |> List.exists (fun e ->
+            match e.Node with
+            | CallFunction(name, _)
+            | CallNodeFunction(_, name, _) -> name = f.Name
+            | _ -> false)
+
+    match List.partition isCalled functions with
+    | [], _ -> []
+    | reached, rest ->
+        let inner = reached |> List.collect (_.Body >> Walk.all >> List.ofSeq)
+        inner @ called rest inner
+
+/// The features of the firing that is under way.
+[<Sealed>]
+type Shown() =
+    /// Those of the body's own expressions and effects, of which each new one earns a test.
+    member val Basic: HashSet<Feature> = HashSet<Feature>()
+
+    /// Those of FUNCTIONs, large values and citations. They are many, so few firings are picked to cover them.
+    member val Detailed: HashSet<Feature> = HashSet<Feature>()
+
+    member this.Clear() : unit =
+        this.Basic.Clear()
+        this.Detailed.Clear()
 
 /// A way through a body.
 type Branch =
@@ -93,71 +155,3 @@ let branches (body: Statement list) : Branch list =
             | IfThenElse(condition, _, _) -> yield! both condition
             | _ -> ()
     ]
-
-/// The size of the uniform sample.
-let private sampleSize: int = 12
-
-/// After this many firings, only a new branch earns another.
-let private maxNotable: int = 60
-
-/// The firings of one body that are kept so far.
-[<Sealed>]
-type Selection(body: Statement list) =
-    let branches: Branch list = branches body
-    let seen = HashSet<Feature>()
-    let untaken = HashSet<Branch>(branches, HashIdentity.Reference)
-    let notable = List<uint64 * Firing>()
-
-    /// The firings with the least hashes are a uniform sample of the distinct ones.
-    let sample = SortedList<uint64, Firing>()
-
-    let isTaken (features: HashSet<Feature>) (branch: Branch) : bool =
-        (if branch.IsEntered then [ 1L; 2L; 3L ] else [ 0L ])
-        |> List.exists (fun value -> features.Contains(Feature.Value(branch.Expression, value)))
-
-    /// Considers a firing, which is built only if it is kept.
-    member _.Offer(features: HashSet<Feature>, hash: uint64, build: unit -> Firing) : unit =
-        let taken = branches |> List.filter (isTaken features)
-
-        let path =
-            taken
-            |> List.fold
-                (fun sum b -> sum * 1_000_003UL + uint64 (2 * b.Expression + Convert.ToInt32 b.IsEntered + 1))
-                0UL
-
-        features.Add(Feature.Path path) |> ignore
-
-        if
-            List.exists untaken.Contains taken
-            || notable.Count < maxNotable && not (seen.IsSupersetOf features)
-        then
-            notable.Add((hash, build ()))
-            seen.UnionWith features
-            untaken.ExceptWith taken
-        elif
-            not (sample.ContainsKey hash)
-            && (sample.Count < sampleSize || hash < sample.Keys[sampleSize - 1])
-        then
-            sample.Add(hash, build ())
-
-            if sample.Count > sampleSize then
-                sample.RemoveAt sampleSize
-
-    /// The notable firings in the order found, which puts the simplest early, and then the sample.
-    member _.Firings: Firing list =
-        [ yield! notable; for entry in sample -> entry.Key, entry.Value ]
-        |> List.distinctBy fst
-        |> List.map snd
-
-    /// The branches that no firing has taken.
-    member _.Untaken: Branch list = branches |> List.filter untaken.Contains
-
-    /// Whether the body has fired and taken every branch.
-    member _.IsCovered: bool = notable.Count > 0 && untaken.Count = 0
-
-    /// Whether the trigger binds several maps over a quorum. Runs in which they all vary are long and rare.
-    member _.CombinesQuorum: bool =
-        seen
-        |> Seq.exists (function
-            | Feature.Maps(_ :: _ :: _) -> true
-            | _ -> false)

@@ -12,6 +12,7 @@ open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Step
 open Mommie.Checking
 open Mommie.Checking.Firings.Features
+open Mommie.Checking.Firings.Selection
 
 let private nameOf (transition: Transition option) : string option = transition |> Option.map _.Name
 
@@ -31,49 +32,18 @@ let private knownTypes (node: Node) (transition: Transition option) : Set<string
 let readsPool (node: Plan.NodePlan) (transition: Transition option) : bool =
     not (Set.isSubset (knownTypes node.Node transition) (Set node.Tracked))
 
-/// The record types that a body or its trigger reads from the pool, or cites.
+/// The record types of which a body or its trigger asks what the node holds.
 let private typesRead (node: Node) (transition: Transition option) : Set<string> =
-    let statements = statementsOf node transition
+    knownTypes node transition
+    + Set [ for unless in Option.toList (Option.bind _.Unless transition) -> unless.Record ]
 
-    Set
-        [
-            yield! knownTypes node transition
-            for unless in Option.toList (Option.bind _.Unless transition) do
-                unless.Record
-            for s in statements do
-                match s.Node with
-                | PublishStatement p -> yield! Walk.citedPatterns p |> List.map _.Record
-                | _ -> ()
-        ]
-
-/// Reports the features of the expressions of all bodies to `features`.
-let private observer (plan: Plan.Plan) (features: HashSet<Feature>) : Expr -> (Value -> unit) option =
-    let numbers = Dictionary<Expr, int>(HashIdentity.Reference)
-    let latest = Dictionary<Expr, Value>(HashIdentity.Reference)
-
-    for node in plan.Nodes do
-        for body in Option.toList node.Node.Init @ (node.Transitions |> List.map _.Transition.Body) do
-            expressions body
-            |> Array.iteri (fun index e -> numbers.TryAdd(e, index) |> ignore)
-
-    let margin (index: int) (e: Expr) : unit =
-        match e.Node with
-        | Binary(_, a, b) when a.Type.IsTInt && latest.ContainsKey a && latest.ContainsKey b ->
-            let difference =
-                Int128.op_Implicit latest[a].Number - Int128.op_Implicit latest[b].Number
-
-            let clamped = Int128.Clamp(difference, Int128.op_Implicit -2, Int128.op_Implicit 2)
-            features.Add(Feature.Margin(index, int64 clamped)) |> ignore
-        | _ -> ()
-
-    fun e ->
-        match numbers.TryGetValue e with
-        | true, index ->
-            Some(fun value ->
-                latest[e] <- value
-                features.Add(Feature.Value(index, abstraction value)) |> ignore
-                margin index e)
-        | _ -> None
+let private both (first: (Value -> unit) option) (second: (Value -> unit) option) : (Value -> unit) option =
+    match first, second with
+    | Some a, Some b ->
+        Some(fun value ->
+            a value
+            b value)
+    | _ -> Option.orElse first second
 
 /// A firing whose move has called EXTERNs more often is not kept, since its test would have to list every result.
 let private maxCalls: int = 100
@@ -82,7 +52,8 @@ let private maxCalls: int = 100
 [<Sealed>]
 type Watcher(started: Start.Started, title: string, selectionOf: string * string option -> Selection) =
     let world: World = started.World
-    let features = HashSet<Feature>()
+    let shown = Shown()
+    let evidence = Evidence.Evidence world
     let kinds = Map [ for x in world.Program.Externs -> x.Name, x.Kind ]
 
     let readTypes =
@@ -92,7 +63,10 @@ type Watcher(started: Start.Started, title: string, selectionOf: string * string
     let calls = Dictionary<string * int * Value, Value>(HashIdentity.Structural)
 
     let machine: Machine =
-        started.Compiler.Observe <- observer world.Plan features
+        let compiler = started.Compiler
+        let earlier, own = compiler.Observe, Observer.observer world.Plan shown
+        compiler.Observe <- fun e -> both (earlier e) (own e)
+        compiler.ObservePublish <- evidence.Observe compiler
         Machine(started, Tracing = true)
 
     let ctx: Context.Context = machine.Context
@@ -100,9 +74,15 @@ type Watcher(started: Start.Started, title: string, selectionOf: string * string
     let instance: SampledFirings.Instance =
         {
             Title = title
-            Roles = world.Roles
+            Roles =
+                Map
+                    [
+                        for role, names in world.Model.Principals -> role, ofSeq [| for n in names -> world.ByName[n] |]
+                    ]
             Constants = Map [ for c in world.Constants -> c.Key, c.Value ]
         }
+
+    let setting: Value = tuple (Array.ofSeq instance.Constants.Values)
 
     let noteCall (name: string) (arguments: Value[]) (result: Value) : unit =
         let before =
@@ -133,35 +113,42 @@ type Watcher(started: Start.Started, title: string, selectionOf: string * string
                         node.Node.Role, t.Transition.Name
             ]
 
-    let held (node: Instance) (transition: Transition option) (details: Details) : Value list =
+    /// The pool of the firing. Notes the features of what it cites.
+    let held (node: Instance) (transition: Transition option) (before: State) (details: Details) : Value list =
         let key = node.Plan.Node.Role, nameOf transition
 
         if not (readTypes.ContainsKey key) then
             readTypes[key] <- typesRead node.Plan.Node transition
 
-        [
-            yield! List.map heldAs details.Used
-            for k, record in List.indexed node.Plan.Tracked do
-                if readTypes[key].Contains record then
-                    yield! ctx.Held[k].Items
-        ]
-        |> List.distinct
+        let used = List.map heldAs details.Used
+
+        let known =
+            [
+                for k, record in List.indexed node.Plan.Tracked do
+                    if readTypes[key].Contains record then
+                        yield! ctx.Held[k].Items
+            ]
+
+        let pool = evidence.Pool(before, used @ known, readTypes[key])
+        shown.Detailed.UnionWith(evidence.Features(before, used, pool))
+        evidence.Remember details.Used
+        pool
 
     let offer (node: Instance) (transition: Transition option) (before: State) (after: State) : unit =
         let details = machine.Details
-        let statements = held node transition details
+        let statements = held node transition before details
 
         let variables =
             [
                 for k, v in List.indexed node.Plan.Node.Variables do
                     if not v.Ghost then
-                        features.Add(Feature.Change(k, before[node.Base + k] <> after[node.Base + k]))
+                        shown.Basic.Add(Feature.Change(k, before[node.Base + k] <> after[node.Base + k]))
                         |> ignore
 
                         v.Name, before[node.Base + k]
             ]
 
-        features.Add(
+        shown.Basic.Add(
             Feature.Maps
                 [
                     for _, value in details.Bindings do
@@ -174,6 +161,7 @@ type Watcher(started: Start.Started, title: string, selectionOf: string * string
         let identity =
             tuple
                 [|
+                    setting
                     node.Principal
                     yield! List.map snd (variables @ details.Bindings)
                     set statements
@@ -193,7 +181,7 @@ type Watcher(started: Start.Started, title: string, selectionOf: string * string
                     && before[world.Counters.Restarts].Number > 0L
             }
 
-        (selectionOf (node.Plan.Node.Role, nameOf transition)).Offer(features, identity.Hash, build)
+        (selectionOf (node.Plan.Node.Role, nameOf transition)).Offer(shown, instance, identity.Hash, build)
 
     do ctx.OnCall <- ValueSome noteCall
 
@@ -201,11 +189,13 @@ type Watcher(started: Start.Started, title: string, selectionOf: string * string
         member _.Machine = machine
 
         member _.Begin() =
-            features.Clear()
+            shown.Clear()
+            evidence.Clear()
             calls.Clear()
 
         member _.Visit(move, before, after) =
             match after, move.Kind with
+            | _ when evidence.IsUndefined -> ()
             | Some next, Trace.StepKind.Init when calls.Count <= maxCalls ->
                 offer world.Instances[move.Instance] None before next
             | Some next, Trace.StepKind.Transition when calls.Count <= maxCalls ->
@@ -216,7 +206,8 @@ type Watcher(started: Start.Started, title: string, selectionOf: string * string
                     offer node (Some transition) before next
             | _ -> ()
 
-            features.Clear()
+            shown.Clear()
+            evidence.Clear()
 
             for (name, _, _) as call in Seq.toArray calls.Keys do
                 if not kinds[name].IsPure then

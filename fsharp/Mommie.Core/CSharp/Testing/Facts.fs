@@ -28,13 +28,17 @@ let private constants (cx: Context) (writer: Writer) (name: string) (instance: I
     [
         for role in cx.Program.Roles do
             let members = instance.Roles.TryFind role.Name |> Option.defaultValue Value.emptySet
-            cx.RoleSetName role.Name, writer.Value (TSet TPrincipal) members
+            cx.RoleSetName role.Name, writer.Role members
         for c in cx.Program.Constants do
             cx.ConstantName c.Name, writer.Value c.Type instance.Constants[c.Name]
     ]
     |> initialiser cx.ConstantsType 8
     |> fun value ->
-        Arrow(simple $"The constants of {instance.Title}.", $"private static {cx.ConstantsType} {name}", value)
+        Arrow(
+            simple $"The constants of {instance.Title}.",
+            $"private static {cx.ConstantsType} {name}({Layouts.typeName cx} {Layouts.local})",
+            value
+        )
 
 let private application (cx: Context) (writer: Writer) (firing: Firing) : CsExpr =
     let entry (r: ExternResult) : CsExpr option =
@@ -60,6 +64,50 @@ let private classOf (cx: Context) (body: Body) : string =
     | Some name -> cx.TransitionType(body.Role, name)
     | None -> cx.InitType body.Role
 
+let private bindersOf (cx: Context) (body: Body) : Binder list =
+    (cx.Program.Nodes |> List.find (fun n -> n.Role = body.Role)).Transitions
+    |> List.filter (fun t -> Some t.Name = body.Transition)
+    |> List.collect Bodies.triggerBinders
+
+/// The method of the body's class that repeats the firing.
+let private entryOf (firing: Firing) : string =
+    if firing.IsAfterRestart then "Restart" else "Run"
+
+/// The method that calls one entry of a body's class with a firing's node and bindings.
+let private runner (cx: Context) (body: Body) (entry: string) : CsMember =
+    let binders = bindersOf cx body |> List.mapi (fun i b -> $"a{i}", b)
+
+    let parameters =
+        [
+            $"{Layouts.typeName cx} {Layouts.local}"
+            "string instance"
+            $"{cx.RecorderType body.Role} node"
+            for name, b in binders do
+                $"{Printer.printType (cx.Type b.Type)} {name}"
+        ]
+
+    let run =
+        Invoke(
+            Member(Invoke(Word(helperName "New" (classOf cx body)), [], []), entry),
+            [],
+            List.map Word ([ "assertions"; "node" ] @ List.map fst binders)
+        )
+
+    Arrow(
+        simple $"Repeats one firing with {classOf cx body}.{entry}.",
+        $"""private static void {helperName entry (classOf cx body)}({String.concat ", " parameters})""",
+        Invoke(
+            Word "Fire",
+            [],
+            [
+                yield! List.map Word [ Layouts.local; "instance"; "node"; "node.Constants" ]
+                Lambda([ "assertions" ], run)
+                for name, b in binders do
+                    Fixture.binding b.Name (Word name)
+            ]
+        )
+    )
+
 let private repeat
     (cx: Context)
     (writer: Writer)
@@ -78,42 +126,23 @@ let private repeat
     let recorder =
         [
             writer.Value TPrincipal firing.Me
-            Word(constantsOf firing.Instance)
-            initialiser (cx.StateType node.Role) 16 state
+            Invoke(Word(constantsOf firing.Instance), [], [ Word Layouts.local ])
+            initialiser (cx.StateType node.Role) 20 state
             if not cx.Program.Externs.IsEmpty then
                 application cx writer firing
-            New(
-                Named("global::Mommie.Runtime.StatementPool", []),
-                [ CollectionOf [ for held in firing.Held -> One(writer.Held firing.Me held) ] ]
-            )
+            Layouts.call "Pool" [] [ CollectionOf [ for held in firing.Held -> One(writer.Held firing.Me held) ] ]
         ]
-
-    let arguments =
-        [
-            for t in node.Transitions |> List.filter (fun t -> Some t.Name = body.Transition) do
-                for b in Bodies.triggerBinders t -> writer.Value b.Type firing.Bindings[b.Name]
-        ]
-
-    let run =
-        Invoke(
-            Member(
-                Invoke(Word(helperName "New" (classOf cx body)), [], []),
-                if firing.IsAfterRestart then "Restart" else "Run"
-            ),
-            [],
-            Invoke(Member(Word(cx.Runtime "Assertions"), "On"), [], [])
-            :: Word "node"
-            :: arguments
-        )
 
     Do(
         Invoke(
-            Word "Fire",
+            Word(helperName (entryOf firing) (classOf cx body)),
             [],
             [
+                Word Layouts.local
                 Word(Names.quote firing.Instance.Title)
                 New(Named(cx.RecorderType node.Role, []), recorder)
-                Lambda([ "node" ], run)
+                for b in bindersOf cx body do
+                    writer.Value b.Type firing.Bindings[b.Name]
             ]
         )
     )
@@ -147,7 +176,11 @@ let private test (cx: Context) (bodies: Body list) (statement: Body -> Firing ->
     Method(
         simple $"Repeats firings of {transition} of NODE {body.Role}.",
         $"{attribute}\n    public void {name}()",
-        notes @ List.map (statement body) body.Firings
+        [
+            yield! notes
+            if not body.Firings.IsEmpty then
+                Layouts.inEach cx (List.map (statement body) body.Firings)
+        ]
     )
 
 /// The test class. `cx` must have emitted the assertions.
@@ -173,7 +206,8 @@ let declaration (cx: Context) (bodies: Body list) : CsDeclaration =
                 for instance in instances do
                     constants cx writer (constantsOf instance) instance
                 for body in bodies do
+                    yield! body.Firings |> List.map entryOf |> List.distinct |> List.map (runner cx body)
                     yield! Fixture.creation (classOf cx body)
-                yield! Fixture.members cx
+                yield! Fixture.members cx instances
             ]
     }

@@ -22,6 +22,7 @@ let private fact (cx: Context) : CsMember =
     source
         "A test that is skipped if no body of its NODE is written."
         $$"""
+[global::System.Diagnostics.CodeAnalysis.SuppressMessage("Usage", "xUnit3003", Justification = "xunit v2 has no such constructor.")]
 private sealed class {{factName cx}} : global::Xunit.FactAttribute
 {
     public {{factName cx}}(params global::System.Type[] bodies)
@@ -35,18 +36,25 @@ private sealed class {{factName cx}} : global::Xunit.FactAttribute
 }
 """
 
-let private fire: CsMember =
+let private fire (cx: Context) : CsMember =
     source
-        "Repeats one firing, and adds the node's state to the report of a failure."
-        """
-private static void Fire<TNode>(string instance, TNode node, global::System.Action<TNode> run)
-    where TNode : global::Mommie.Runtime.NodeRecorder
+        "Repeats one firing, and adds the node's state and the constants to the report of a failure."
+        $$"""
+private static void Fire(
+    {{Layouts.typeName cx}} layout,
+    string instance,
+    global::Mommie.Runtime.NodeRecorder node,
+    {{cx.ConstantsType}} constants,
+    global::System.Action<global::Mommie.Runtime.Assertions> run,
+    params global::Mommie.Runtime.Binding[] bindings
+)
 {
-    var state = node.Variables().Select(v => $"\n  {v.Name} = " + global::Mommie.Runtime.Show.Text(v.Before));
-    var context = $"The firing is from a run of {instance}, at {node.Me}.{string.Concat(state)}";
+    var before = node.Variables().Select(v => new global::Mommie.Runtime.Binding(v.Name, v.Before));
+    var values = string.Concat(before.Concat(NamedConstants(constants)).Select(value => $"\n  {value}"));
+    var context = $"The firing is from a run of {instance}, at {node.Me}.{layout.Note}{values}";
     try
     {
-        run(node);
+        run(global::Mommie.Runtime.Assertions.On().WithAllCitations());
     }
     catch (global::Mommie.Runtime.BodyAssertionException difference)
     {
@@ -54,10 +62,33 @@ private static void Fire<TNode>(string instance, TNode node, global::System.Acti
     }
     catch (global::System.Exception error)
     {
-        throw new global::System.InvalidOperationException($"The body throws: {error.Message}\n{context}", error);
+        var bound = string.Concat(bindings.Select(binding => $"\n  with {binding}"));
+        throw new global::System.InvalidOperationException($"The body throws: {error.Message}{bound}\n{context}", error);
     }
 }
 """
+
+/// A value with the name that a report gives it.
+let binding (name: string) (value: CsExpr) : CsExpr =
+    Invoke(Word "new global::Mommie.Runtime.Binding", [], [ Word(Names.quote name); value ])
+
+let private namedConstants (cx: Context) : CsMember =
+    let constant (name: string) : CsExpr = Member(Word "constants", name)
+
+    let inOrder (role: Role) : CsExpr =
+        Invoke(Member(constant (cx.RoleSetName role.Name), "ToValueSeq"), [], [])
+
+    Arrow(
+        simple "The role sets and constants, for the report of a failure.",
+        $"private static global::Mommie.Runtime.Binding[] NamedConstants({cx.ConstantsType} constants)",
+        CollectionOf
+            [
+                for role in cx.Program.Roles do
+                    One(binding $"ORDER({role.Set})" (inOrder role))
+                for c in cx.Program.Constants do
+                    One(binding $"CONST {c.Name}" (constant (cx.ConstantName c.Name)))
+            ]
+    )
 
 let private opaque (cx: Context) (name: string) : CsMember list =
     let typeName = cx.TypeName name
@@ -145,6 +176,7 @@ private sealed class {{applicationName cx}}(
     params (string Name, int CallsBefore, object?[] Arguments, object Result)[] results
 ) : {{cx.ExternsType}}
 {
+    private readonly global::System.Collections.Generic.List<(string Text, object?[] Arguments)> others = [];
     private int calls = 0;
 
 {{methods}}
@@ -160,16 +192,32 @@ private sealed class {{applicationName cx}}(
         }
 
         var shown = string.Join(", ", arguments.Select(global::Mommie.Runtime.Show.Text));
-        return otherwise($"{name}({shown})@{position}");
+        return otherwise(Unique($"{name}({shown})@{position}", arguments));
+    }
+
+    // Different arguments may print alike.
+    private string Unique(string text, object?[] arguments)
+    {
+        var alike = others.FindAll(other => other.Text == text);
+        var index = alike.FindIndex(other => other.Arguments.SequenceEqual(arguments));
+        if (index < 0)
+        {
+            index = alike.Count;
+            others.Add((text, arguments));
+        }
+
+        return index == 0 ? text : $"{text}#{index + 1}";
     }
 }
 """
 
 /// The members that every test class has.
-let members (cx: Context) : CsMember list =
+let members (cx: Context) (instances: Mommie.Core.Semantics.SampledFirings.Instance list) : CsMember list =
     [
         yield! List.collect (opaque cx) cx.Program.OpaqueTypes
-        fire
+        fire cx
+        namedConstants cx
+        source "Names the principals of a firing, and orders its sets, maps and pool." (Layouts.source cx instances)
         fact cx
         if not cx.Program.Externs.IsEmpty then
             application cx

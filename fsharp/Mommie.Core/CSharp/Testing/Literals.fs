@@ -23,11 +23,15 @@ let private collection (cx: Context) (t: Type) (name: string) (arguments: Type l
     else
         Invoke(Member(Word(cx.Runtime name), "Of"), List.map cx.Type arguments, items)
 
+/// A set or map, whose items the layout puts in order.
+let private unordered (cx: Context) (t: Type) (kind: string) (arguments: Type list) (items: CsExpr list) : CsExpr =
+    if items.Length < 2 then
+        collection cx t ("Value" + kind) arguments items
+    else
+        Layouts.call kind (List.map cx.Type arguments) items
+
 let private enumMember (cx: Context) (enum: string) (name: string) : CsExpr =
     Member(cx.Qualified(cx.TypeName enum), cx.Members(enum).Get(name, name))
-
-let private principalNamed (cx: Context) (name: string) : CsExpr =
-    New(cx.Type TPrincipal, [ Word(Names.quote name) ])
 
 /// Some value of the type. Its opaque parts have the given name.
 let rec arbitrary (cx: Context) (name: CsExpr) (t: Type) : CsExpr =
@@ -40,7 +44,7 @@ let rec arbitrary (cx: Context) (name: CsExpr) (t: Type) : CsExpr =
     | TInt -> Word "0L"
     | TString -> name
     | TPrincipal
-    | TRole _ -> principalNamed cx "nobody"
+    | TRole _ -> New(cx.Type TPrincipal, [ Word(Names.quote "nobody") ])
     | TRecord record -> ofFields (cx.Record record).Fields
     | TPart(record, kept) -> ofFields (cx.Record(record).Fields |> List.filter (fun f -> List.contains f.Name kept))
     | TEnum enum -> enumMember cx enum (cx.Program.Enums |> List.find (fun e -> e.Name = enum)).Members.Head
@@ -51,7 +55,7 @@ let rec arbitrary (cx: Context) (name: CsExpr) (t: Type) : CsExpr =
     | TMap _ -> Member(TypeWord(cx.Type t), "Empty")
     | TTuple parts -> TupleValue(List.map (arbitrary cx name) parts)
 
-/// Writes the values of one file.
+/// Writes the values of one file. They refer to the layout in scope.
 [<Sealed>]
 type Writer(cx: Context) =
     // The text of a free EXTERN result contains its whole history, so results are numbered instead.
@@ -77,7 +81,7 @@ type Writer(cx: Context) =
         | TInt -> Word(string value.Number + "L")
         | TString -> Word(Names.quote value.Text)
         | TPrincipal
-        | TRole _ -> principalNamed cx value.Text
+        | TRole _ -> Layouts.call "Named" [] [ Word(Names.quote value.Text) ]
         | TEnum enum -> enumMember cx enum value.Text
         | TOpaque opaque -> named cx opaque (Word(Names.quote (nameOf value)))
         | TRecord record -> ofFields (List.zip (cx.Record record).Fields items)
@@ -93,14 +97,19 @@ type Writer(cx: Context) =
         | TOption _ when items.IsEmpty -> Member(TypeWord(cx.Type t), "Nil")
         | TOption item ->
             Invoke(Member(Word(cx.Runtime "Option"), "Some"), [ cx.Type item ], [ this.Value item items.Head ])
-        | TSet item -> collection cx t "ValueSet" [ item ] (List.map (this.Value item) items)
+        | TSet item -> unordered cx t "Set" [ item ] (List.map (this.Value item) items)
         | TSeq item -> collection cx t "ValueSeq" [ item ] (List.map (this.Value item) items)
         | TMap(key, item) ->
             [
                 for k, v in pairs value -> TupleValue [ this.Value key k; this.Value item v ]
             ]
-            |> collection cx t "ValueMap" [ key; item ]
+            |> unordered cx t "Map" [ key; item ]
         | TTuple parts -> TupleValue(List.map2 this.Value parts items)
+
+    /// The members of a role, in their order.
+    member this.Role(members: Value) : CsExpr =
+        [ for p in members.Items -> this.Value TPrincipal p ]
+        |> collection cx (TSet TPrincipal) "ValueSet" [ TPrincipal ]
 
     /// A statement that `me` holds, as a target-typed `new`.
     member this.Held (me: Value) (held: Value) : CsExpr =

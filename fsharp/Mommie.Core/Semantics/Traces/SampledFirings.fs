@@ -9,7 +9,7 @@ type Instance =
     {
         /// for messages, such as `MODEL two`
         Title: string
-        /// by role type
+        /// by role type, the sequence of its members
         Roles: Map<string, Value>
         Constants: Map<string, Value>
     }
@@ -32,7 +32,7 @@ type Firing =
         /// the variables before it
         Variables: Map<string, Value>
         Bindings: Map<string, Value>
-        /// the statements that it may read, as `Pool.held` has them
+        /// the statements that it may read or cite, as `Pool.held` has them
         Held: Value list
         Results: ExternResult list
         /// whether an INIT may follow a restart, and so see STABLE variables

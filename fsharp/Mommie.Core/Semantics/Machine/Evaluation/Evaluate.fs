@@ -86,6 +86,9 @@ type Compiler(world: World) =
     /// Who is told the values of an expression; asked when it is compiled.
     member val Observe: Expr -> (Value -> unit) option = (fun _ -> None) with get, set
 
+    /// Who is told the statements of a PUBLISH, while the body runs; asked when it is compiled.
+    member val ObservePublish: Scope -> Publish -> (Context -> Value -> unit) list = (fun _ _ -> []) with get, set
+
     member _.World = world
 
     /// The value of a constant; evaluated when the world is started.

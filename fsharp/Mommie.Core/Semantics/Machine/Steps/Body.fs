@@ -345,7 +345,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
             scope.Node.Value.Releases p.RecordType
             && scope.Node.Value.Explicit.Contains p.RecordType
 
-        let citations = Citing.compile compiler scope p
+        let citations = Citing.compile compiler scope p @ compiler.ObservePublish scope p
         let sent = SentCitations.compile compiler scope p
 
         fun ctx ->

@@ -1,5 +1,5 @@
 /// The pattern of a CITING or RETIRE as a test of one statement. As in running nodes, the size of a quorum is ignored.
-module internal Mommie.Core.Semantics.Selector
+module Mommie.Core.Semantics.Selector
 
 open Mommie.Core.Model
 open Mommie.Core.Model.Tree

@@ -1,0 +1,72 @@
+/// Turns the values of expressions into features.
+module internal Mommie.Checking.Firings.Observer
+
+open System
+open System.Collections.Generic
+open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+open Mommie.Core.Semantics.Value
+open Mommie.Checking.Firings.Features
+
+/// Numbers the expressions of each body from 0, and those of the FUNCTIONs that bodies call with negative numbers.
+let private numbering (plan: Plan.Plan) : Dictionary<Expr, int> =
+    let numbers = Dictionary<Expr, int>(HashIdentity.Reference)
+    let inFunctions = List<Expr>()
+
+    for node in plan.Nodes do
+        for body in Option.toList node.Node.Init @ (node.Transitions |> List.map _.Transition.Body) do
+            let own = expressions body
+            own |> Array.iteri (fun index e -> numbers.TryAdd(e, index) |> ignore)
+            inFunctions.AddRange(called (plan.Program.Functions @ node.Node.Functions) (List.ofArray own))
+
+    inFunctions |> Seq.iteri (fun index e -> numbers.TryAdd(e, -1 - index) |> ignore)
+    numbers
+
+let private margin (a: int64) (b: int64) : int64 =
+    int64 (Int128.Clamp(Int128.op_Implicit a - Int128.op_Implicit b, Int128.op_Implicit -2, Int128.op_Implicit 2))
+
+let private division (index: int) (dividend: int64) (divisor: int64) : Feature =
+    let remainder = (dividend % divisor + (if dividend < 0L then divisor else 0L)) % divisor
+
+    Feature.Division(
+        index,
+        (if remainder > 1L && remainder = divisor - 1L then -1L else min remainder 2L),
+        (if dividend < 0L then -1L else min (dividend / divisor) 2L)
+    )
+
+/// Reports the features of the expressions of all bodies, and of the FUNCTIONs that they call.
+let observer (plan: Plan.Plan) (shown: Shown) : Expr -> (Value -> unit) option =
+    let numbers = numbering plan
+    let latest = Dictionary<Expr, Value>(HashIdentity.Reference)
+    let detail (feature: Feature) : unit = shown.Detailed.Add feature |> ignore
+
+    let note (index: int) (feature: Feature) : unit =
+        (if index < 0 then shown.Detailed else shown.Basic).Add feature |> ignore
+
+    let operands (index: int) (op: BinaryOp) (a: int64) (b: int64) : unit =
+        let difference = margin a b
+        note index (Feature.Margin(index, difference))
+
+        if abs difference <= 1L && magnitude a > 3 then
+            detail (Feature.Close(index, difference, max (magnitude a) (magnitude b)))
+
+        if (op.IsDivide || op.IsModulo) && b > 0L then
+            detail (division index a b)
+
+    let see (index: int) (e: Expr) (value: Value) : unit =
+        latest[e] <- value
+        note index (Feature.Value(index, abstraction value))
+
+        if value.Kind = Kind.Int && magnitude value.Number <> 0 then
+            detail (Feature.Magnitude(index, magnitude value.Number))
+
+        match e.Node with
+        | Binary(op, a, b) when a.Type.IsTInt && latest.ContainsKey a && latest.ContainsKey b ->
+            operands index op latest[a].Number latest[b].Number
+        | _ -> ()
+
+    fun e ->
+        match numbers.TryGetValue e with
+        | true, index -> Some(see index e)
+        | _ -> None
