@@ -124,7 +124,10 @@ public sealed class KnowledgeTests
             EntryOf(Clerk.S2, Ink),
             EntryOf(Clerk.S2, Paper),
             EntryOf(Clerk.A1, Ink),
-            EntryOf(Clerk.S3, Ink) with { Auditors = Auditors.NoOne }
+            EntryOf(Clerk.S3, Ink) with
+            {
+                Auditors = Auditors.NoOne,
+            }
         );
 
     [Fact]

@@ -64,7 +64,9 @@ public sealed class BodyAssertionException : Exception
             text.Append($"    actual    {Indented(difference.Actual, 14)}\n");
             if (difference.Kind != DifferenceKind.Assert && difference.Expected == difference.Actual)
             {
-                text.Append("    These values print alike but are not equal; check Equals and ToString of your types.\n");
+                text.Append(
+                    "    These values print alike but are not equal; check Equals and ToString of your types.\n"
+                );
             }
         }
 

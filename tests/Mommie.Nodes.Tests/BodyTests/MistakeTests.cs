@@ -55,6 +55,7 @@ public sealed class MistakeTests
     [InlineData("constants.Exempt.Contains(m)", "false")]
     [InlineData("constants.Weight[reader]", "1")]
     [InlineData("constants.M.Count", "3")]
+    [InlineData("constants.E.Single()", "constants.M.First()")]
     public void A_fixed_value_for_a_constant_is_caught(string right, string wrong) =>
         Assert.Matches(@"output \w+ ", Failure(right, wrong));
 

@@ -111,7 +111,13 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
             Report(role, seen, effects, observed.Citations, calls);
             BodyAssertionException? found = null;
             body.GetMethod("Check")!
-                .Invoke(null, Unwrapped, null, [Assertions.Report(e => found = e), seen, .. bindings], null);
+                .Invoke(
+                    null,
+                    Unwrapped,
+                    null,
+                    [Assertions.Report(e => found = e).WithAllCitations(), seen, .. bindings],
+                    null
+                );
             return found;
         }
 

@@ -33,7 +33,7 @@ public sealed partial class ChairTake
             node.Best = p.Amount;
         if (p.Amount > constants.Limit && !constants.Exempt.Contains(m))
             node.EmitLarge(p.Amount + constants.Bonus);
-        if (m == constants.FOUNDER && constants.IsOpen)
+        if (constants.IsOpen && m == constants.FOUNDER && p.Amount > 20)
             node.EmitGreeted(constants.Motto);
 
         // It computes a larger intermediate value than the body spec does.
@@ -61,5 +61,6 @@ public sealed partial class ChairAssign
         var constants = node.Constants;
         var reader = constants.InOrder(node.Donors)[0];
         node.EmitAssigned(reader, paper, constants.Rule == Rule.STRICT ? constants.M.Count : constants.Weight[reader]);
+        node.EmitReviewed(constants.E.Single());
     }
 }

@@ -156,7 +156,10 @@ let collect (percent: int) (cancel: CancellationToken) (program: Program) : Samp
         watch title started
 
     let effort =
-        effortPerTransition * int64 (Math.Clamp(selections.Count, 2, 10)) * int64 percent / 100L
+        effortPerTransition
+        * int64 (Math.Clamp(selections.Count, 2, 10))
+        * int64 percent
+        / 100L
 
     let usual = walkers cancel program watch (instances cancel program)
 

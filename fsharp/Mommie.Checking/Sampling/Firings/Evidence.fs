@@ -165,7 +165,8 @@ type Evidence(world: World) =
     member _.Features(before: State, used: Value list, pool: Value list) : Feature list =
         [
             for s in selected do
-                let sent = s.Matches |> Array.filter (fun m -> isSent s.Carrier m && List.contains m pool)
+                let sent =
+                    s.Matches |> Array.filter (fun m -> isSent s.Carrier m && List.contains m pool)
 
                 for tally, count in tallies (Pool.issuer s.Carrier) (Pool.issuer >> isByzantine before) used sent do
                     Feature.Cited(s.Pattern.Span.StartLine, s.Pattern.Span.StartColumn, tally, count)

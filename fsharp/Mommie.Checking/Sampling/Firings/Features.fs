@@ -38,8 +38,14 @@ type Feature =
     | Magnitude of expression: int * magnitude: int
     /// a difference of at most 1 between large integers
     | Close of expression: int * difference: int64 * magnitude: int
+    /// an integer that no double has
+    | Inexact of expression: int
+    /// different integers that are equal as doubles, and whether the first is greater
+    | Blurred of expression: int * isGreater: bool
     /// of a division: the remainder as 0, 1, -1 for the greatest or 2 for another, and the quotient from -1 to 2
     | Division of expression: int * remainder: int64 * quotient: int64
+    /// a scalar in the variables and bindings, by its place. It tells firings apart in which a constant turns off the code that reads it.
+    | Input of place: int list * abstraction: int64 * magnitude: int
     /// what the CITING pattern at a line and column sends
     | Cited of line: int * column: int * tally: Tally * count: int
 
@@ -51,7 +57,8 @@ let private limits: int64[] =
 let magnitude (number: int64) : int =
     let mutable exceeded = 0
 
-    while exceeded < limits.Length && (number > limits[exceeded] || number < -limits[exceeded]) do
+    while exceeded < limits.Length
+          && (number > limits[exceeded] || number < -limits[exceeded]) do
         exceeded <- exceeded + 1
 
     sign number * exceeded
@@ -67,6 +74,19 @@ let abstraction (value: Value) : int64 =
     | Kind.Seq
     | Kind.Some -> int64 (min 3 value.Items.Length)
     | _ -> 0L
+
+/// The `Input` features of values, and of their fields.
+let rec inputs (place: int list) (values: Value seq) : Feature list =
+    [
+        for index, value in Seq.indexed values do
+            match value.Kind with
+            | Kind.Record
+            | Kind.Part
+            | Kind.Tuple -> yield! inputs (index :: place) value.Items
+            | Kind.Principal -> Feature.Input(index :: place, value.Number, 0)
+            | Kind.Int -> Feature.Input(index :: place, abstraction value, magnitude value.Number)
+            | _ -> Feature.Input(index :: place, abstraction value, 0)
+    ]
 
 /// The first values of a map, each by its rank among them and by whether it is NIL or negative. Code that picks from a quorum's
 /// values depends on their order.

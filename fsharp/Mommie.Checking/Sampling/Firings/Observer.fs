@@ -20,18 +20,24 @@ let private numbering (plan: Plan.Plan) : Dictionary<Expr, int> =
             own |> Array.iteri (fun index e -> numbers.TryAdd(e, index) |> ignore)
             inFunctions.AddRange(called (plan.Program.Functions @ node.Node.Functions) (List.ofArray own))
 
-    inFunctions |> Seq.iteri (fun index e -> numbers.TryAdd(e, -1 - index) |> ignore)
+    inFunctions
+    |> Seq.iteri (fun index e -> numbers.TryAdd(e, -1 - index) |> ignore)
+
     numbers
 
 let private margin (a: int64) (b: int64) : int64 =
     int64 (Int128.Clamp(Int128.op_Implicit a - Int128.op_Implicit b, Int128.op_Implicit -2, Int128.op_Implicit 2))
 
 let private division (index: int) (dividend: int64) (divisor: int64) : Feature =
-    let remainder = (dividend % divisor + (if dividend < 0L then divisor else 0L)) % divisor
+    let remainder =
+        (dividend % divisor + (if dividend < 0L then divisor else 0L)) % divisor
 
     Feature.Division(
         index,
-        (if remainder > 1L && remainder = divisor - 1L then -1L else min remainder 2L),
+        (if remainder > 1L && remainder = divisor - 1L then
+             -1L
+         else
+             min remainder 2L),
         (if dividend < 0L then -1L else min (dividend / divisor) 2L)
     )
 
@@ -51,6 +57,9 @@ let observer (plan: Plan.Plan) (shown: Shown) : Expr -> (Value -> unit) option =
         if abs difference <= 1L && magnitude a > 3 then
             detail (Feature.Close(index, difference, max (magnitude a) (magnitude b)))
 
+        if a <> b && float a = float b then
+            detail (Feature.Blurred(index, a > b))
+
         if (op.IsDivide || op.IsModulo) && b > 0L then
             detail (division index a b)
 
@@ -60,6 +69,9 @@ let observer (plan: Plan.Plan) (shown: Shown) : Expr -> (Value -> unit) option =
 
         if value.Kind = Kind.Int && magnitude value.Number <> 0 then
             detail (Feature.Magnitude(index, magnitude value.Number))
+
+            if int64 (float value.Number) <> value.Number then
+                detail (Feature.Inexact index)
 
         match e.Node with
         | Binary(op, a, b) when a.Type.IsTInt && latest.ContainsKey a && latest.ContainsKey b ->

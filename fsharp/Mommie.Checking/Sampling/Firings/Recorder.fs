@@ -35,7 +35,10 @@ let readsPool (node: Plan.NodePlan) (transition: Transition option) : bool =
 /// The record types of which a body or its trigger asks what the node holds.
 let private typesRead (node: Node) (transition: Transition option) : Set<string> =
     knownTypes node transition
-    + Set [ for unless in Option.toList (Option.bind _.Unless transition) -> unless.Record ]
+    + Set
+        [
+            for unless in Option.toList (Option.bind _.Unless transition) -> unless.Record
+        ]
 
 let private both (first: (Value -> unit) option) (second: (Value -> unit) option) : (Value -> unit) option =
     match first, second with
@@ -181,7 +184,12 @@ type Watcher(started: Start.Started, title: string, selectionOf: string * string
                     && before[world.Counters.Restarts].Number > 0L
             }
 
-        (selectionOf (node.Plan.Node.Role, nameOf transition)).Offer(shown, instance, identity.Hash, build)
+        let selection = selectionOf (node.Plan.Node.Role, nameOf transition)
+
+        if selection.NeedsInputs then
+            shown.Detailed.UnionWith(inputs [] (List.map snd (variables @ details.Bindings)))
+
+        selection.Offer(shown, instance, identity.Hash, build)
 
     do ctx.OnCall <- ValueSome noteCall
 

@@ -72,6 +72,9 @@ type Selection(program: Program, node: Node, body: Statement list) =
         |> List.distinctBy fst
         |> List.map snd
 
+    /// Whether its firings should show `Input` features.
+    member val NeedsInputs: bool = Settings.hasSwitch program node body
+
     /// The branches that no firing has taken.
     member _.Untaken: Branch list = branches |> List.filter untaken.Contains
 

@@ -28,7 +28,11 @@ let private maxRange: int = 256
 /// For `Compiler.Observe`: abandons a step that comes close to an overflow, or lists a long range.
 let guard (e: Expr) : (Value -> unit) option =
     let check (value: Value) : unit =
-        if value.Number > maxInteger || value.Number < -maxInteger || value.Items.Length > maxRange then
+        if
+            value.Number > maxInteger
+            || value.Number < -maxInteger
+            || value.Items.Length > maxRange
+        then
             raise (World.TooLarge "a value is too large for a test")
 
     match e.Node with
@@ -47,7 +51,8 @@ let private around (thresholds: int64 list) : int64 list list =
 
 /// The literals of NODEs and FUNCTIONs that the usual instances do not surround.
 let private literals (program: Program) : int64 list =
-    List.collect Walk.nodeExprs program.Nodes @ (program.Functions |> List.map _.Body)
+    List.collect Walk.nodeExprs program.Nodes
+    @ (program.Functions |> List.map _.Body)
     |> Seq.collect Walk.all
     |> Seq.choose (fun e ->
         match e.Node with
@@ -76,7 +81,10 @@ let private reassign (program: Program) (candidates: int -> Constant -> Model ->
         candidates index c current
         |> Seq.map (fun e ->
             { current with
-                Constants = [ for name, old in current.Constants -> name, (if name = c.Name then e else old) ]
+                Constants =
+                    [
+                        for name, old in current.Constants -> name, (if name = c.Name then e else old)
+                    ]
             })
         |> Seq.tryFind (fun changed -> conflicts changed = Some 0)
         |> Option.defaultValue current
@@ -93,11 +101,26 @@ let private drawn (program: Program) (ints: int64 list) (index: int) (c: Constan
             Ints = ints
         }
 
-    let present = model.Constants |> List.filter (fst >> (=) c.Name) |> List.map (snd >> Show.expr program)
+    let present =
+        model.Constants
+        |> List.filter (fst >> (=) c.Name)
+        |> List.map (snd >> Show.expr program)
 
     Seq.init 8 (fun seed -> Literals.value atoms (Dice(int64 seed, int64 index)) c.Type)
     |> Seq.choose id
     |> Seq.filter (fun e -> not (List.contains (Show.expr program e) present))
+
+/// Reverses ORDER if the ASSUMEs allow, so that SUBSET roles and constants name principals in other places.
+let private reversed (program: Program) (model: Model) : Model =
+    let variant =
+        { model with
+            Principals = [ for role, members in model.Principals -> role, List.rev members ]
+        }
+
+    if Parameters.conflicts program variant = Some 0 then
+        variant
+    else
+        model
 
 /// Changes every constant that can be changed. Integers stay within reach of a walk, and differ from each other.
 let private shifted (program: Program) (model: Model) : Model =
@@ -135,10 +158,13 @@ let ofModel (program: Program) (model: Model) : (string * Model) list =
         | [] -> [ variant ]
         | lists -> List.map (withInts variant) lists
 
+    let changed, nearLiterals = shifted program model, around (literals program)
+
     [
-        for variant in nearConstants (shifted program model) do
+        "ORDER reversed", reversed program model
+        for variant in nearConstants changed @ List.map (withInts changed) nearLiterals do
             "other constants", variant
-        for variant in nearConstants model @ List.map (withInts model) (around (literals program) @ scales) do
+        for variant in nearConstants model @ List.map (withInts model) (nearLiterals @ scales) do
             "other integers", variant
         for least in [ 1L <<< 31; 1L <<< 53 ] do
             for variant in nearConstants (enlarged program least model) do

@@ -26,16 +26,16 @@ type private Candidate =
         Firing: uint64 * Firing
     }
 
-let private maxPicked: int = 60
+let private maxPicked: int = 80
 
 let private dependsOnSettings (feature: Feature) : bool =
-    feature.IsValue || feature.IsMargin || feature.IsPath
+    feature.IsValue || feature.IsMargin || feature.IsPath || feature.IsInput
 
-/// If not all goals can be covered, boundaries and citations come first.
+/// If not all goals can be covered, features seen at all, and boundaries, come first.
 let private weight (goal: Goal) : int =
     match goal with
-    | Goal.Any _ -> 4
-    | Goal.Under(Feature.Margin(_, difference), _, _) when abs difference <= 1L -> 4
+    | Goal.Any feature -> if feature.IsInput then 1 else 100
+    | Goal.Under(Feature.Margin(_, difference), _, _) when abs difference <= 1L -> 100
     | Goal.Under _ -> 1
 
 /// The candidates of one body.
