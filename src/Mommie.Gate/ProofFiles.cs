@@ -38,6 +38,7 @@ internal static class ProofFiles
         "MERGE",
         "TRUST",
         "LIVE",
+        "HANDSHAKE",
     ];
 
     /// <summary>The paths and texts of what proves a program's deployments.</summary>

@@ -138,7 +138,8 @@ internal sealed class Authenticator : IDisposable
             return false;
         }
 
-        if (IsRecalling)
+        // An accepted message may have had a wrong group MAC, which must not count in replay either.
+        if (IsRecalling && !schemes[scheme].IsGroup)
         {
             return true;
         }

@@ -8,7 +8,7 @@ using Mommie.Runtime.Nodes;
 namespace Mommie.Runtime.Modules.Tokens;
 
 /// <summary>Reads and checks what <see cref="Sealer"/> writes. Nothing is kept of a message that is refused.</summary>
-internal sealed class Opener(NotaryParts parts) : IDisposable
+internal sealed partial class Opener(NotaryParts parts) : IDisposable
 {
     /// <summary>The one refusal that a retransmission can overcome.</summary>
     public const string EvidenceQuotaFull = "the evidence quota of its issuer is full";
@@ -19,7 +19,6 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
     private readonly List<Opened> opened = [];
     private readonly List<int> verified = [];
     private readonly List<int> covered = [];
-    private readonly List<int> evidential = [];
     private readonly List<Lack> lacks = [];
     private readonly HashSet<string> attested = [];
     private readonly Sha256 hash = new();
@@ -274,31 +273,6 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
         attestation.IsForNoOne
         && (parts.Attestations?.Sender is not { } sender || sender == parts.Codec.PrincipalOf(attestation.Issuer));
 
-    // A missing attestation does not end the reading, so that the host learns all that the message waits for. It is refused then.
-    private bool IsGood(int scheme, in StatementText text, ReadOnlySpan<byte> token)
-    {
-        if (!parts.Lines.Schemes[scheme].IsAttested)
-        {
-            return tokens.IsGood(scheme, text, token);
-        }
-
-        var name = Attestations.NameOf(text.Whole);
-        attested.Add(name);
-        if (parts.Attestations!.IsSaid(scheme, name))
-        {
-            return true;
-        }
-
-        // The ticket of the statement that it attests has arrived already.
-        if (text.RecordType == parts.Codec.Attestation)
-        {
-            attested.Add(Attestations.NameOf(text.Record));
-        }
-
-        lacks.Add(new(scheme, name, parts.Codec.Statement(text)));
-        return !parts.Attestations.IsRedeciding;
-    }
-
     // As a verifier: by the line from the issuer, and with evidence for the auditors.
     private string? Verify(in StatementText text, in TokenList list, bool byChannel)
     {
@@ -326,12 +300,7 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
             }
         }
 
-        return CheckEvidence(text, list, true, out var statement)
-            ?? (
-                parts.Rules.IsAuditable(text, parts.Me, verified, byChannel)
-                    ? Take(text, list, statement, text.Issuer)
-                    : "its evidence is missing"
-            );
+        return Take(text, list, text.Issuer, asVerifier: true, byChannel);
     }
 
     // As one who is told so that it can attest it.
@@ -371,7 +340,10 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
             }
             else if (list.TryFind(scheme, out var token))
             {
-                if (!IsGood(scheme, text, token))
+                var isGood = parts.Lines.Schemes[scheme].IsAttested
+                    ? IsSaid(scheme, text) || TryAwait(scheme, text)
+                    : tokens.IsGood(scheme, text, token);
+                if (!isGood)
                 {
                     return "its token is wrong";
                 }
@@ -406,90 +378,8 @@ internal sealed class Opener(NotaryParts parts) : IDisposable
             return "it is not for this node";
         }
 
-        // The log holds what the node has accepted, perhaps under the laxer rule of an earlier release.
         verified.Clear();
-        return CheckEvidence(text, list, text.Verifiers.Contains(parts.Me), out var statement)
-            ?? (
-                !parts.Rules.Convinces(text, parts.Me, verified) ? "its evidence does not convince this node"
-                : !parts.Authenticator.IsRecalling && !parts.Rules.IsTransferable(text, parts.Me, verified)
-                    ? "its evidence for another auditor is missing"
-                : Take(text, list, statement, payer)
-            );
-    }
-
-    // Every token that this node has a key for must be good; one that it checked before is.
-    private string? CheckEvidence(
-        in StatementText text,
-        in TokenList list,
-        bool isReceiver,
-        out WireStatement statement
-    )
-    {
-        statement = parts.Codec.Statement(text);
-        var held = parts.Store.Find(statement);
-        parts.Rules.Evidence(text, evidential);
-        foreach (var token in list)
-        {
-            var scheme = parts.Lines.Schemes[token.Scheme];
-            if (verified.Contains(token.Scheme) || !scheme.CanCheck(parts.Me, isReceiver))
-            {
-                continue;
-            }
-
-            // No obligation says that a party will ever attest what no auditor needs.
-            if (scheme.IsAttested && !evidential.Contains(token.Scheme) && !parts.Attestations!.IsRedeciding)
-            {
-                continue;
-            }
-
-            if (!IsHeld(held, token) && !IsGood(token.Scheme, text, token.Bytes))
-            {
-                return "its evidence is wrong";
-            }
-
-            verified.Add(token.Scheme);
-        }
-
-        return null;
-    }
-
-    private static bool IsHeld(Token[]? held, TokenList.Item token)
-    {
-        foreach (var each in held ?? [])
-        {
-            if (each.Scheme == token.Scheme)
-            {
-                return token.Bytes.SequenceEqual(each.Bytes);
-            }
-        }
-
-        return false;
-    }
-
-    private string? Take(in StatementText text, in TokenList list, WireStatement statement, int payer)
-    {
-        var held = parts.Store.Find(statement);
-        if (held is null && !parts.Authenticator.IsRecalling && !parts.Store.HasRoom(payer))
-        {
-            return EvidenceQuotaFull;
-        }
-
-        // CheckEvidence has verified what this node can check. It keeps the rest for the auditors that can.
-        Token[] evidence = [];
-        foreach (var token in list)
-        {
-            if (
-                evidential.Contains(token.Scheme)
-                && parts.Lines.Schemes[token.Scheme].IsShown
-                && !EvidenceStore.HasScheme(held, token.Scheme)
-            )
-            {
-                evidence = [.. evidence, new(token.Scheme, token.Bytes.ToArray())];
-            }
-        }
-
-        opened.Add(new(statement, text.Issuer, evidence) { Payer = payer });
-        return null;
+        return Take(text, list, payer, asVerifier: false, byChannel: false);
     }
 
     private readonly record struct Opened(WireStatement Statement, int Issuer, Token[] Evidence)

@@ -112,6 +112,13 @@ public sealed class AttestationTests
     }
 
     [Fact]
+    public void An_auditor_waits_for_no_attestation_that_it_can_do_without()
+    {
+        var deployment = Of([Line("c", "r1", "ED25519"), By("c", "r2", "d", 0), Codes]);
+        Assert.Null(deployment.Open("r3", deployment.Sealed(Said("c", "r1 r2", Set("r3")), "r3")).Refusal);
+    }
+
+    [Fact]
     public void An_attestation_is_no_evidence()
     {
         // Whoever holds the group key of d's line to r3 could have made this.

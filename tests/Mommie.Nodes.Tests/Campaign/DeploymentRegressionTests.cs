@@ -88,7 +88,7 @@ public sealed class DeploymentRegressionTests
             "",
             "PUBLISH [ME, ME, B] X(1); PUBLISH [ME, B, NOONE] X(2) CITING [_, _, B] X;",
             "[Authentication] * <-> * : ED25519;",
-            "undecided"
+            "proved"
         ),
         ["a MAC is an alternative for evidence, and the verifier has no signature"] = new(
             Byzantine,

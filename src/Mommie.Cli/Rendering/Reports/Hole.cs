@@ -20,6 +20,7 @@ internal sealed record Hole(ObligationReport Told, int Count, IReadOnlyList<Obli
         "REFERENCE",
         "KEYS",
         "BIND",
+        "HANDSHAKE",
     ];
 
     /// <summary>The holes of a deployment.</summary>

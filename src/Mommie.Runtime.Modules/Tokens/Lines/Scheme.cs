@@ -31,6 +31,9 @@ internal sealed record Scheme(
     /// <summary>Whether tokens are signatures, which cost much to make or to check.</summary>
     public bool IsSignature => Mechanism.Keys == PlanKeys.Issuer;
 
+    /// <summary>Whether tokens are MACs under a key that a group shares.</summary>
+    public bool IsGroup => Mechanism.Keys == PlanKeys.Group;
+
     /// <summary>Whether a line's mechanism is this scheme.</summary>
     public bool Is(PlanMechanism use) => Mechanism.Name == use.Name && (Group ?? []).SequenceEqual(use.Group ?? []);
 

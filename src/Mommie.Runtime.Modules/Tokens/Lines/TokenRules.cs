@@ -122,16 +122,13 @@ internal sealed class TokenRules(LineTable lines)
         FindEvidence(text);
         foreach (var line in evidence)
         {
-            var (isMet, isLacking) = (line is not null && MayBeMet(line), line is not null);
+            var isMet = line is not null && MayBeMet(line);
             for (var i = 0; line is null && !isMet && i < text.Verifiers.Count; i++)
             {
-                if (LineToVerifier(text, i) is { } theirs)
-                {
-                    (isMet, isLacking) = (MayBeMet(theirs), true);
-                }
+                isMet = LineToVerifier(text, i) is { } theirs && MayBeMet(theirs);
             }
 
-            if (isLacking && !isMet)
+            if (!isMet)
             {
                 return false;
             }
