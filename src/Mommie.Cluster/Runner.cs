@@ -69,7 +69,10 @@ internal sealed class Runner(RunContext context, RunOptions options, Dialogue us
             Mechanisms = options.Mechanisms is { } path ? Path.GetFullPath(path) : null,
         };
         context.Progress.Show($"starting {plan.Principals.Count} nodes");
-        await using var cluster = await StartAsync(plan, casting, start, scratch);
+        var outputs = new OutputQueues(user.Say);
+        var isHeard = options.Shell || casting.Calls is not null;
+        await using var cluster = await StartAsync(plan, casting, start, isHeard ? outputs.Add : null, scratch);
+        var player = new Player(cluster, outputs);
         using var faults = new FaultSchedule(cluster, options.Faults, context.Cancel);
         using var monitor = new Measuring.Monitor(cluster);
         var results = new RunResults(plan, options, cluster);
@@ -77,7 +80,7 @@ internal sealed class Runner(RunContext context, RunOptions options, Dialogue us
         {
             await BeginAsync();
             context.Progress.Show("");
-            await ShellAsync(cluster);
+            await ShellAsync(cluster, player);
         }
 
         if (casting.Calls is { } calls)
@@ -85,7 +88,7 @@ internal sealed class Runner(RunContext context, RunOptions options, Dialogue us
             if (!casting.HasLoad)
                 await BeginAsync();
             context.Progress.Show("running the scripted calls");
-            await PlayAsync(cluster, calls, results);
+            await PlayAsync(player, calls, results);
         }
 
         if (casting.HasLoad && results.Failed is null)
@@ -142,7 +145,13 @@ internal sealed class Runner(RunContext context, RunOptions options, Dialogue us
             }
             : null;
 
-    private async Task<LocalCluster> StartAsync(Plan plan, Casting casting, StartOrder start, string scratch)
+    private async Task<LocalCluster> StartAsync(
+        Plan plan,
+        Casting casting,
+        StartOrder start,
+        Action<OutputMessage>? heard,
+        string scratch
+    )
     {
         try
         {
@@ -150,6 +159,7 @@ internal sealed class Runner(RunContext context, RunOptions options, Dialogue us
                 plan,
                 casting,
                 start,
+                heard,
                 options.Links,
                 nodeHost,
                 scratch,
@@ -162,11 +172,11 @@ internal sealed class Runner(RunContext context, RunOptions options, Dialogue us
         }
     }
 
-    private async Task ShellAsync(LocalCluster cluster)
+    private async Task ShellAsync(LocalCluster cluster, Player player)
     {
         try
         {
-            await new Shell(cluster, user, context.Cancel).RunAsync();
+            await new Shell(cluster, player, user, context.Cancel).RunAsync();
         }
         catch (OperationCanceledException)
         {
@@ -174,9 +184,8 @@ internal sealed class Runner(RunContext context, RunOptions options, Dialogue us
         }
     }
 
-    private async Task PlayAsync(LocalCluster cluster, CallSheet calls, RunResults results)
+    private async Task PlayAsync(Player player, CallSheet calls, RunResults results)
     {
-        var player = new Player(cluster, output => user.Say($"{output.Principal} {Player.Text(output)}"));
         results.Expected = calls.Steps.Count(s => s.Step.Verb == StepVerb.Expect);
         var lines = context.Files.Read(calls.File).Text.Split('\n');
         foreach (var (line, step) in calls.Steps)

@@ -1,31 +1,13 @@
-using System.Collections.Concurrent;
 using System.Threading.Channels;
 using Mommie.Cluster.Processes;
 
 namespace Mommie.Cluster.Loads;
 
 /// <summary>Carries out calls that a person or a file makes.</summary>
-internal sealed class Player
+/// <param name="cluster">The cluster.</param>
+/// <param name="outputs">The OUTPUTs of its nodes.</param>
+internal sealed class Player(LocalCluster cluster, OutputQueues outputs)
 {
-    private readonly LocalCluster cluster;
-    private readonly ConcurrentDictionary<string, Channel<OutputMessage>> outputs = new();
-
-    /// <summary>Listens to all nodes.</summary>
-    /// <param name="cluster">The cluster.</param>
-    /// <param name="heard">Takes every OUTPUT.</param>
-    internal Player(LocalCluster cluster, Action<OutputMessage> heard)
-    {
-        this.cluster = cluster;
-        foreach (var child in cluster.Children)
-        {
-            child.Output = output =>
-            {
-                OutputsOf(output.Principal).Writer.TryWrite(output);
-                heard(output);
-            };
-        }
-    }
-
     /// <summary>Carries out a step.</summary>
     /// <param name="step">The step.</param>
     /// <param name="interrupted">Ends the waiting for an OUTPUT.</param>
@@ -81,13 +63,10 @@ internal sealed class Player
 
     private async Task<string?> ExpectAsync(Step step, CancellationToken interrupted)
     {
-        if (await NextAsync(OutputsOf(step.Principal).Reader, Load.Patience, interrupted) is not { } output)
+        if (await NextAsync(outputs.Of(step.Principal), Load.Patience, interrupted) is not { } output)
             return $"expected {step.Text} at {step.Principal}, and nothing came in {Load.Patience.TotalSeconds:0} s";
         return Fits(step.Text, output) ? null : $"expected {step.Text} at {step.Principal}, found {Text(output)}";
     }
-
-    private Channel<OutputMessage> OutputsOf(string principal) =>
-        outputs.GetOrAdd(principal, _ => Channel.CreateUnbounded<OutputMessage>());
 
     // Blanks and quotation marks are not of a value.
     private static string Bare(string value) => string.Concat(value.Where(c => !char.IsWhiteSpace(c) && c != '"'));

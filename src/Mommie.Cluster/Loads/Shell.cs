@@ -5,9 +5,10 @@ namespace Mommie.Cluster.Loads;
 
 /// <summary>A person calls INPUTs and sees OUTPUTs and the calls that wait.</summary>
 /// <param name="cluster">The cluster.</param>
+/// <param name="player">Carries out the lines.</param>
 /// <param name="user">Where the person is.</param>
 /// <param name="cancel">Ends the shell.</param>
-internal sealed class Shell(LocalCluster cluster, Dialogue user, CancellationToken cancel)
+internal sealed class Shell(LocalCluster cluster, Player player, Dialogue user, CancellationToken cancel)
 {
     private const string Help = """
         p1 submit a           calls submit(a) at p1
@@ -21,7 +22,6 @@ internal sealed class Shell(LocalCluster cluster, Dialogue user, CancellationTok
     /// <summary>Carries out lines until there are no more, or one says <c>quit</c>.</summary>
     internal async Task RunAsync()
     {
-        var player = new Player(cluster, output => user.Say($"{output.Principal} {Player.Text(output)}"));
         var rest = new Rest(cluster);
         using var lines = new StreamReader(user.Input, Encoding.UTF8, leaveOpen: true);
         user.Say(Help);

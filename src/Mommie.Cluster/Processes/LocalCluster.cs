@@ -34,6 +34,7 @@ internal sealed class LocalCluster : IAsyncDisposable
     /// <param name="plan">The deployment; it gets addresses of this machine.</param>
     /// <param name="casting">Whose nodes share a process.</param>
     /// <param name="start">What the processes start with; keys and principals are filled in.</param>
+    /// <param name="heard">Takes every OUTPUT, from the first step of each node on; null if nobody does.</param>
     /// <param name="links">How the links are between network namespaces; null where none are made.</param>
     /// <param name="nodeHost">The executable assembly that node processes run.</param>
     /// <param name="scratch">Where the keys go.</param>
@@ -43,6 +44,7 @@ internal sealed class LocalCluster : IAsyncDisposable
         Plan plan,
         Casting casting,
         StartOrder start,
+        Action<OutputMessage>? heard,
         LinkQuality? links,
         string nodeHost,
         string scratch,
@@ -70,7 +72,7 @@ internal sealed class LocalCluster : IAsyncDisposable
                 cluster.children =
                 [
                     .. cluster.children,
-                    new Child(names, namespaces?.Enter(names[0]) ?? [], nodeHost, cancel),
+                    new Child(names, namespaces?.Enter(names[0]) ?? [], nodeHost, cancel) { Output = heard },
                 ];
             cluster.Clients = casting.Clients is null ? null : cluster.children[^1];
             await cluster.ConnectAsync(cancel);

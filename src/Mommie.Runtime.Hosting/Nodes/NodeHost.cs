@@ -16,6 +16,7 @@ public sealed class NodeHost : IAsyncDisposable
     private readonly NodeMonitor monitor;
     private readonly SemaphoreSlim room;
     private readonly CancellationTokenSource disposing = new();
+    private readonly EarlyOutputs outputs;
     private Task? disposed;
 
     /// <summary>Makes the node; it does nothing yet.</summary>
@@ -32,12 +33,8 @@ public sealed class NodeHost : IAsyncDisposable
         room = new(setup.Limits.WaitingCalls);
         try
         {
-            node = new(setup, loop)
-            {
-                Output = output => Output?.Invoke(output),
-                CallsTaken = count => room.Release(count),
-                Stopped = _ => room.Release(),
-            };
+            node = new(setup, loop) { CallsTaken = count => room.Release(count), Stopped = _ => room.Release() };
+            outputs = new(node, loop);
             loop.Faulted = node.Stop;
             monitor = new(loop, [node]);
         }
@@ -49,7 +46,12 @@ public sealed class NodeHost : IAsyncDisposable
     }
 
     /// <summary>Notifications of the application, on the thread of the event loop: a handler must return soon.</summary>
-    public event Action<NodeCall>? Output;
+    /// <remarks>The first handler also gets the OUTPUTs that were emitted before it was added, up to the last 10,000.</remarks>
+    public event Action<NodeCall>? Output
+    {
+        add => outputs.Subscribe(value);
+        remove => outputs.Unsubscribe(value);
+    }
 
     /// <summary>The node.</summary>
     public Principal Self => node.Me;
@@ -110,7 +112,7 @@ public sealed class NodeHost : IAsyncDisposable
     public ValueTask DisposeAsync() => new(disposed ??= StopAsync());
 
     /// <summary>Before the start: OUTPUTs are repeated after a restart until <see cref="Confirm"/> has counted them.</summary>
-    internal void AwaitConfirmation() => node.AwaitsConfirmation = true;
+    internal void AwaitConfirmation() => outputs.LeaveConfirmationToOwner();
 
     /// <summary>Stops the node as a crash would, for an owner that is about to delete its directory.</summary>
     internal void SkipFinalSnapshot() => loop.Post(_ => node.Stop(), null);
