@@ -14,3 +14,17 @@ internal sealed record StalledRun(long Seed, IReadOnlyList<(Principal Node, Node
 /// <param name="Firing">The transition, line and cause.</param>
 /// <param name="HasByzantine">Whether the run had Byzantine nodes, whose statements may be the cause.</param>
 internal sealed record UndoneInRun(long Seed, Principal Node, UndoneFiring Firing, bool HasByzantine);
+
+/// <summary>Candidates that an honest node skipped.</summary>
+/// <param name="Seed">The seed of the run.</param>
+/// <param name="Node">The node.</param>
+/// <param name="Cut">The transition and the limit.</param>
+internal sealed record CutInRun(long Seed, Principal Node, Cut Cut)
+{
+    internal int Line => Cut.Line;
+
+    internal bool IsOfQuorums => Cut.Kind == CutKind.Quorums;
+
+    /// <summary>Who skipped what, and in which run.</summary>
+    public override string ToString() => $"{Node} skipped {Cut} in the run with seed {Seed}";
+}

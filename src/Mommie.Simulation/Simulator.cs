@@ -40,6 +40,7 @@ public static class Simulator
                 Stalled = result.Stalled + (run.IsStalled ? 1 : 0),
                 FirstStalled = result.FirstStalled ?? (run.IsStalled ? new(next, [.. run.Calls.Awaited]) : null),
                 Undone = WithUndone(result.Undone, run, next),
+                Cuts = [.. result.Cuts.UnionBy(run.Cuts.Select(c => new CutInRun(next, c.Node, c.Cut)), c => c.Cut)],
             };
             progress(result.Steps);
             if (run.Violation is { } violation)
@@ -117,4 +118,7 @@ public sealed record SimulationResult
 
     /// <summary>Examples of undone firings, one per transition and line.</summary>
     internal IReadOnlyList<UndoneInRun> Undone { get; init; } = [];
+
+    /// <summary>The first example of each transition and limit with skipped candidates.</summary>
+    internal IReadOnlyList<CutInRun> Cuts { get; init; } = [];
 }

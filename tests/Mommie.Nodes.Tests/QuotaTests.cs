@@ -101,6 +101,7 @@ public sealed class QuotaTests
         for (var i = 0; i < 1100; i++)
             node.Hear("liar", $"Vote({i})");
         Assert.NotEqual(0, node.Core.Counters.Cuts);
+        Assert.StartsWith("waiting joins of Win ", Assert.Single(node.Core.CutTransitions).ToString());
         node.Hear("other", "Vote(1099)");
         Assert.Equal(["won(1099, 1)", "won(1099, 2)"], node.Outputs.Order());
     }

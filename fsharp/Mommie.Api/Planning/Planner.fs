@@ -279,7 +279,12 @@ type Planner =
                     let proof, remarks =
                         Deployments.prove verify prover progress cancel program (deployment, tree)
 
-                    let all = input @ remarks
+                    let limits =
+                        fst (Proof.resolve program (deployment.Path, tree))
+                        |> Option.toList
+                        |> List.collect (fun (resolved, _) -> QuorumLimits.warnings program resolved plan)
+
+                    let all = input @ remarks @ limits
                     let verdict = if options.AllowUnproved then [] else unproved proof
 
                     if List.exists Diagnostic.isError all || not verdict.IsEmpty then

@@ -24,7 +24,8 @@ let private repeatedResults (plan: Plan.Plan) : Diagnostic list =
                         "MOM4027"
                         s.Span
                         $"after a restart, the same calls of {name} return the same results as before"
-                    |> Diagnostic.withMend "Make a choice or draw a nonce with FOR instead."
+                    |> Diagnostic.withMend
+                        "Take a nonce or a random choice from an INPUT, or count the restarts in a STABLE variable."
                 | _ -> ()
     ]
 

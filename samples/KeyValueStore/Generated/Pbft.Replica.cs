@@ -238,7 +238,8 @@ public sealed class ReplicaCore : NodeCore, IReplica
             new(this, "NewViewTimeout", 181, isDelayed: true) { HasOneInstance = true };
         JoinViewChangeTransition = new(this, "JoinViewChange", 187);
         AnnounceNewViewTransition = new(this, "AnnounceNewView", 192) { HasOneInstance = true };
-        EnterNewViewTransition = new(this, "EnterNewView", 214) { HasOneInstance = true };
+        EnterNewViewTransition =
+            new(this, "EnterNewView", 214) { HasOneInstance = true, HasQuorumRules = true };
         AssignTransition.RecreateWith<Request>(each => new ReplicaAssignMatch(this, each));
         RequestTimeoutTransition.RecreateWith<Request>(each => new ReplicaRequestTimeoutMatch(this, each));
         RequestStatements.Arrived = OnRequestStatements;
@@ -1855,6 +1856,8 @@ internal sealed class ReplicaJoinViewChangeMatch(ReplicaCore node, Group<ViewCha
                         && said.Record.V > node.View,
                 node.Constants.F + 1L,
                 false
+            ).Take(
+                1
             ))
             {
                 vs = quorum1.Map(whole => whole.V);
@@ -2014,6 +2017,8 @@ internal sealed class ReplicaAnnounceNewViewMatch(ReplicaCore node, Group<ViewCh
                         && ReplicaFunctions.Valid(node, said.Record),
                 2L * node.Constants.F + 1L,
                 true
+            ).Take(
+                1
             ))
             {
                 q = quorum1.Issuers;
@@ -2185,7 +2190,72 @@ internal sealed class ReplicaEnterNewViewMatch(ReplicaCore node, Group<ViewChang
                             && (said.Record.V > node.View || (said.Record.V == node.View && !node.Active))
                             && ReplicaFunctions.Valid(node, said.Record)),
                 2L * node.Constants.F + 1L,
-                true
+                true,
+                quorumRules =>
+                    quorumRules.All(
+                        quorumRules.Unfired(this, () => (w, nv)),
+                        quorumRules.EachMember(
+                            (i_2, memberRecord) => memberRecord.Stable <= given2.Record.Stable
+                        ),
+                        quorumRules.SomeMember(
+                            (i_4, memberRecord) => memberRecord.Stable == given2.Record.Stable
+                        ),
+                        quorumRules.SomeValue<long>(
+                            (i_6, memberRecord) => memberRecord.Stable,
+                            value_1 =>
+                                quorumRules.All(
+                                    quorumRules.EachMember(
+                                        (i_9, memberRecord) => memberRecord.Stable <= value_1
+                                    ),
+                                    quorumRules.Any(
+                                        quorumRules.SomeItem<long>(
+                                            () => ValueSet.Of<long>(value_1),
+                                            item_12 =>
+                                                quorumRules.All(
+                                                    quorumRules.Given(
+                                                        () =>
+                                                            ValueSet.Of<long>(value_1).All(
+                                                                item_13 => item_13 <= item_12
+                                                            )
+                                                    ),
+                                                    quorumRules.EachMember(
+                                                        (i_16, memberRecord) =>
+                                                            memberRecord.Prepared.All(
+                                                                p_13 =>
+                                                                    !(p_13.N > value_1) || p_13.N <= item_12
+                                                            )
+                                                    )
+                                                )
+                                        ),
+                                        quorumRules.SomeValue<ValueSet<Cert>>(
+                                            (i_19, memberRecord) => memberRecord.Prepared,
+                                            value_2 =>
+                                                quorumRules.SomeItem<Cert>(
+                                                    () => value_2,
+                                                    p_18 =>
+                                                        quorumRules.All(
+                                                            quorumRules.Given(() => p_18.N > value_1),
+                                                            quorumRules.Given(
+                                                                () =>
+                                                                    ValueSet.Of<long>(value_1).All(
+                                                                        item_16 => item_16 <= p_18.N
+                                                                    )
+                                                            ),
+                                                            quorumRules.EachMember(
+                                                                (i_23, memberRecord) =>
+                                                                    memberRecord.Prepared.All(
+                                                                        p_24 =>
+                                                                            !(p_24.N > value_1)
+                                                                                || p_24.N <= p_18.N
+                                                                    )
+                                                            )
+                                                        )
+                                                )
+                                        )
+                                    )
+                                )
+                        )
+                    )
             ))
             {
                 q = quorum1.Issuers;

@@ -3,7 +3,7 @@ using Mommie.Simulation;
 
 namespace Mommie.Cluster.Simulating;
 
-/// <summary>Reports what violates nothing but may leave callers waiting: undone firings and stalled runs.</summary>
+/// <summary>Reports what violates nothing but may leave callers waiting: undone firings, skipped candidates and stalled runs.</summary>
 internal static class SimulationWarnings
 {
     /// <summary>The warnings about the program in a file.</summary>
@@ -11,8 +11,10 @@ internal static class SimulationWarnings
     {
         foreach (var undone in result.Undone)
             yield return Undone(path, undone);
+        foreach (var cut in result.Cuts)
+            yield return Skipped(path, cut);
         if (result.FirstStalled is { } first)
-            yield return Stalled(path, result.Stalled, first);
+            yield return Stalled(path, result.Stalled, first, hasCuts: result.Cuts.Count > 0);
     }
 
     private static Diagnostic Undone(string path, UndoneInRun undone)
@@ -29,7 +31,18 @@ internal static class SimulationWarnings
         );
     }
 
-    private static Diagnostic Stalled(string path, long runs, StalledRun first) =>
+    private static Diagnostic Skipped(string path, CutInRun found) =>
+        Diagnostic.Create(
+            "MOM6027",
+            Severity.Warning,
+            new SourceSpan(path, found.Line, 1, found.Line, 1),
+            $"{found}, so that transition may be enabled and never fire",
+            found.IsOfQuorums
+                ? "Move conditions on single statements into the pattern's WHERE, or use a guard that prunes the search (docs/matching.md)."
+                : "Equate fields inside the patterns, or RETIRE statements, so that fewer joins wait."
+        );
+
+    private static Diagnostic Stalled(string path, long runs, StalledRun first, bool hasCuts) =>
         Diagnostic.Create(
             "MOM6025",
             Severity.Warning,
@@ -37,6 +50,8 @@ internal static class SimulationWarnings
             $"{Words.Count(runs, "fault-free run")} came to rest with calls never answered: "
                 + $"{Words.Count(first.Open.Count, "call")} in the run with seed {first.Seed}, "
                 + $"such as {first.Open[0].Call} at {first.Open[0].Node}",
-            "An instance of a transition fires once, and equal statements are one statement: check that each call leads to new ones."
+            hasCuts
+                ? "Nodes skipped candidates (MOM6027), which may be the cause."
+                : "An instance of a transition fires once, and equal statements are one statement: check that each call leads to new ones."
         );
 }

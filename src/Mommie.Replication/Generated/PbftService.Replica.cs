@@ -2370,6 +2370,8 @@ internal sealed class ReplicaNoticeLagMatch(ReplicaCore node, Group<Stable, Stab
                 said => said.IsFor(node.Me) && (said.Record.N > node.Horizon && said.Record.N > node.Applied),
                 node.Constants.F + 1L,
                 false
+            ).Take(
+                1
             ))
             {
                 ns = quorum1.Map(whole => whole.N);
@@ -3131,6 +3133,8 @@ internal sealed class ReplicaAnnounceNewViewMatch(ReplicaCore node, Group<ViewCh
                         && (!node.Active && ReplicaFunctions.IsProved(node, said.Record)),
                 2L * node.Constants.F + 1L,
                 true
+            ).Take(
+                1
             ))
             {
                 q = quorum1.Issuers;

@@ -57,6 +57,7 @@ internal sealed class DurableCore : INodeCore
         core = setup.CreateCore(outbound);
         calls = new(core);
         snapshot = new(setup, core, outbound, Guard, calls, parts);
+        parts.Add(new QuorumPruning(this));
         if (setup.MayRestart(setup.Self))
         {
             parts.Add(lives = new(setup, core.Restartable, Forget));

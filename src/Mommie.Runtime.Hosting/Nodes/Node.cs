@@ -269,7 +269,7 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
         {
             courier.Beat();
             durable?.Note(courier.Marks());
-            cuts.Observe(core.Counters.Cuts, loop.Now);
+            cuts.Observe(core.Counters.Cuts, loop.Now, (Core as NodeCore)?.CutTransitions);
             Flushes.Beat(loop.Now);
             setup.Extension?.Beat(loop.Now);
             loop.After(BeatTime, Beat);

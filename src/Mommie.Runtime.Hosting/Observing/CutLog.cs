@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime.Hosting.Observing;
 
@@ -9,12 +10,13 @@ internal sealed partial class CutLog(ILogger logger, Principal node)
     private long? reported;
 
     /// <summary>Takes the core's count. The first one was recovered, and has been reported by an earlier run.</summary>
-    public void Observe(long cuts, TimeSpan now)
+    public void Observe(long cuts, TimeSpan now, IReadOnlyList<Cut>? transitions = null)
     {
         reported ??= cuts;
         if (cuts > reported && limiter.Allows(now))
         {
-            Skipped(logger, node, cuts - reported.Value);
+            var which = transitions is [_, ..] ? ": " + string.Join("; ", transitions.Reverse()) : "";
+            Skipped(logger, node, cuts - reported.Value, which);
             reported = cuts;
         }
     }
@@ -22,7 +24,7 @@ internal sealed partial class CutLog(ILogger logger, Principal node)
     [LoggerMessage(
         41,
         LogLevel.Warning,
-        "{Node} has skipped {Count} combinations of statements beyond its limits, so a transition may not fire"
+        "{Node} has skipped {Count} combinations of statements beyond its limits, so a transition may not fire{Transitions}"
     )]
-    private static partial void Skipped(ILogger logger, Principal node, long count);
+    private static partial void Skipped(ILogger logger, Principal node, long count, string transitions);
 }

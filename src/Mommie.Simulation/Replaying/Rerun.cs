@@ -28,7 +28,7 @@ internal sealed class Rerun
         watch = new(system, judge) { Other = witness };
         foreach (var (me, _) in system.Nodes.Where(n => !faults.Lying.Contains(n.Principal)))
         {
-            var core = system.Program.Create(
+            var core = run.Program.Create(
                 system.SettingOf(me, run.Content),
                 me,
                 judge.NewApplication(notes),

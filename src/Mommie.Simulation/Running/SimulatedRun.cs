@@ -52,6 +52,7 @@ internal sealed class SimulatedRun
     {
         this.system = system;
         var dice = new Dice(seed);
+        Program = VariedChoices.Of(system.Program, dice.Other(-2));
         Content = system.NewContent();
         judge = system.NewJudge(Content);
         watch = new(system, judge);
@@ -113,6 +114,9 @@ internal sealed class SimulatedRun
         intruder = intrudes ? new(system, judge, statements, overheard, Faults, scheduler, dice.Other(8), seats) : null;
     }
 
+    /// <summary>The program, with the choices that FOR makes in this run.</summary>
+    internal NodeProgram Program { get; }
+
     /// <summary>Who fails.</summary>
     internal Faults Faults { get; }
 
@@ -161,6 +165,10 @@ internal sealed class SimulatedRun
         let firing = core.Counters.LastUndone
         where firing is not null
         select (core.Me, firing);
+
+    /// <summary>The transitions whose candidates honest nodes have skipped.</summary>
+    internal IEnumerable<(Principal Node, Cut Cut)> Cuts =>
+        honest.SelectMany(core => ((NodeCore)core).CutTransitions.Select(cut => (core.Me, cut)));
 
     private bool IsIdle => scheduler.Now - (partitions.End > lastTurn ? partitions.End : lastTurn) >= patience;
 
@@ -298,7 +306,7 @@ internal sealed class SimulatedRun
     }
 
     private SimulatedProgram WatchedProgram(Principal me) =>
-        new(system.Program, (create, host) => Watched(create(new WatchedHost(me, host, statements))));
+        new(Program, (create, host) => Watched(create(new WatchedHost(me, host, statements))));
 
     // A core that the INVARIANTs are about.
     private TapedCore Watched(INodeCore core)
@@ -330,7 +338,7 @@ internal sealed class SimulatedRun
     {
         var watched = SetupOf(me, WatchedProgram(me), null!, knowsAllContent: true);
         var shadow = new Shadow(watched.CreateCore, watch, statements);
-        var program = new SimulatedProgram(system.Program, shadow.Follow);
+        var program = new SimulatedProgram(Program, shadow.Follow);
         var machine = new Machine(me.Name, shadow, scheduler, weather, dice.Other(1));
         var limits = watched.Limits with { LogBytes = machine.LogBytes };
         machine.Seat = Place(
@@ -363,10 +371,7 @@ internal sealed class SimulatedRun
         for (var face = 0; face < faces; face++)
         {
             var own = dice.Other(face);
-            var program = new SimulatedProgram(
-                system.Program,
-                (create, host) => new LyingCore(create(host), host, lies, own)
-            );
+            var program = new SimulatedProgram(Program, (create, host) => new LyingCore(create(host), host, lies, own));
             var notary = new Notary(system.Plan, system.Program.RecordTypes, me.Name, system.Keys.Of(me.Name));
             var seat = Place(
                 _ => SetupOf(me, program, new LyingNotary(notary, lies), knowsAllContent: true),

@@ -195,6 +195,9 @@ type Context(program: Program, sourceFile: string, space: string, runs: bool) =
     /// The ghost variables that a simulated node keeps, as (role, name). They survive a restart, and cause no flush.
     member val KeptGhosts: Set<string * string> = Set.empty with get, set
 
+    /// Whether the code is for the simulator, which varies the order of a FOR's values.
+    member val Simulates: bool = false with get, set
+
     /// The C# name of a RECORD, ENUM or TYPE.
     member _.TypeName(name: string) = types.Get("type " + name, name)
 

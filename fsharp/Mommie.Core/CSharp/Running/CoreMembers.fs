@@ -116,6 +116,23 @@ let private recreation (cx: Context) (n: Node) (t: Transition) : CsStatement opt
         Some(Do(Invoke(Member(Word(stateOf cx n t), "RecreateWith"), [ cx.Type(TRecord p.Record) ], [ make ])))
     | _ -> None
 
+/// The object initialiser of a transition's state.
+let private transitionFlags (cx: Context) (n: Node) (t: Transition) : string =
+    let flags =
+        [
+            if isPeriodic t then
+                "IsPeriodic = true"
+            elif MatchPlans.hasOneInstance t then
+                "HasOneInstance = true"
+            if not (QuorumPlans.choices cx n t).IsEmpty then
+                "HasQuorumRules = true"
+        ]
+
+    if flags.IsEmpty then
+        ""
+    else
+        " { " + String.concat ", " flags + " }"
+
 /// Creates the queues, tables, indices and transitions, and attaches the arrival handlers.
 let constructorBody (cx: Context) (n: Node) (layout: Layout) : CsStatement list =
     let variables = Bodies.variables n
@@ -154,12 +171,7 @@ let constructorBody (cx: Context) (n: Node) (layout: Layout) : CsStatement list 
                    + ", "
                    + string t.Span.StartLine
                    + (if t.Delay.IsSome then ", isDelayed: true)" else ")")
-                   + (if isPeriodic t then
-                          " { IsPeriodic = true }"
-                      elif MatchPlans.hasOneInstance t then
-                          " { HasOneInstance = true }"
-                      else
-                          "")
+                   + transitionFlags cx n t
                )
            )))
     @ List.choose (recreation cx n) n.Transitions

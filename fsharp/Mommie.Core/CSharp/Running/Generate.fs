@@ -43,6 +43,23 @@ let plans (byHand: string list) (p: Program) : Explaining.Entries.TransitionPlan
     let p = IssuerSets.inProgram p
     Explaining.Explain.plans p (analyse p (isWrittenByHand false byHand))
 
+/// The quorum patterns whose guards have a part that does not prune the search for a quorum.
+let unprunedQuorums (p: Program) : (Transition * Pattern) list =
+    let p = IssuerSets.inProgram p
+    let cx = Context(p, "", "", true)
+
+    [
+        for n in p.Nodes do
+            for t in n.Transitions do
+                for choice, rest in QuorumPlans.choices cx n t do
+                    match choice.Origin with
+                    | MatchSteps.Origin.Pattern pattern when
+                        QuorumRules.hasOpaque (QuorumPlans.pruning cx n t choice rest).Rule
+                        ->
+                        t, pattern
+                    | _ -> ()
+    ]
+
 /// The files by name, ready to write, and warnings (MOM5105); line ends are `\n`. Errors: MOM5101, something cannot run at a node; MOM5102,
 /// the namespace is none.
 let files (options: Options) (p: Program) : Result<(string * string) list * Diagnostic list, Diagnostic list> =
@@ -56,7 +73,7 @@ let files (options: Options) (p: Program) : Result<(string * string) list * Diag
     let p = IssuerSets.inProgram (if options.Simulates then Judges.withGhosts p else p)
 
     let cx =
-        Context(p, options.SourceFile, options.Namespace, true, KeptGhosts = ghosts)
+        Context(p, options.SourceFile, options.Namespace, true, KeptGhosts = ghosts, Simulates = options.Simulates)
 
     if not (Names.isNamespace options.Namespace) then
         cx.Errors.Add(Emit.badNamespace options.Namespace)

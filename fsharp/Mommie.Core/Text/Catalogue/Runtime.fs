@@ -121,6 +121,21 @@ let entries: CatalogueEntry list =
             "TRANSITION Flush WHERE batch != {} AFTER linger @@{ batch <- {}; @@}"
             "simulation.md, Warnings"
         entry
+            "MOM6026"
+            "too many candidate quorums for a guard"
+            "A part of the guard does not prune the search for a quorum, and this cluster has more than 10,000 of them. \
+             A node tries that many and skips the rest, so the transition may be enabled and never fire. Move \
+             conditions on single statements into the pattern's WHERE, or use a guard that prunes."
+            "WHEN [q R == 67, ME, NOONE] Vote v {{ n == *ns; }} WHERE isPrime(SUM(ns))"
+            "matching.md, Quorums"
+        entry
+            "MOM6027"
+            "candidates skipped in a simulated run"
+            "A node gave up the search for a quorum, or dropped a waiting join for lack of quota. The transition may be \
+             enabled and never fire, although the model checker fires it. A real node logs this as event 41."
+            "WHEN [q R == 67, ME, NOONE] Vote v {{ n == *ns; }} WHERE isPrime(SUM(ns))"
+            "matching.md, Quorums"
+        entry
             "MOM6040"
             "backup is not final"
             "The service that was backed up went on accepting writes, and the restored one lacks them. To move a \

@@ -271,3 +271,14 @@ let number (program: Program) (deployment: Deployment) (cluster: Cluster) : Expr
     match Given.start program (given deployment cluster.Members) with
     | Ok started -> Given.number started
     | Error _ -> fun _ -> None
+
+/// Evaluates the Int expressions that depend only on constants and on these members of the roles.
+let evaluator
+    (program: Program)
+    (deployment: Deployment.Deployment)
+    (members: (string * string list) list)
+    : Expr -> int64 option =
+    let started =
+        lazy (Given.start program (given deployment members) |> Result.toOption)
+
+    fun e -> started.Value |> Option.bind (fun s -> Given.number s e)

@@ -65,4 +65,7 @@ internal enum EntryKind : byte
 
     /// <summary>A start, an orderly stop or a restart step of a node that may RESTART.</summary>
     Life = 25,
+
+    /// <summary>Whether the searches for quorums are pruned in the entries that follow.</summary>
+    Pruning = 26,
 }

@@ -23,6 +23,9 @@ internal enum SectionKind : byte
 
     /// <summary>Whether a node that may RESTART has stopped in order.</summary>
     Lives = 7,
+
+    /// <summary>Present if the searches for quorums are pruned.</summary>
+    Pruning = 8,
 }
 
 /// <summary>State of the host with a section of its own in snapshots, and perhaps WAL entries. Called on the event loop.</summary>

@@ -109,6 +109,7 @@ public abstract partial class NodeCore
         {
             match.Abandon();
             cuts++;
+            NoteCut(match, CutKind.Joins);
         }
     }
 
@@ -124,6 +125,14 @@ public abstract partial class NodeCore
             // A condition without a value: this choice is not enabled until something that it reads changes.
             match.WaitFor(match.Reads);
             return false;
+        }
+        finally
+        {
+            if (hasCutQuorums)
+            {
+                hasCutQuorums = false;
+                NoteCut(match, CutKind.Quorums);
+            }
         }
     }
 

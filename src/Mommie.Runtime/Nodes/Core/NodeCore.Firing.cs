@@ -20,6 +20,8 @@ public abstract partial class NodeCore
     /// <summary>Numbers the firings, undone ones included.</summary>
     internal long Attempt { get; set; }
 
+    internal long Firings => firings;
+
     // What counts towards the limit of one Run.
     private long Attempts => Rules.SkipsUndoneFirings ? firings + undone : firings;
 

@@ -169,6 +169,8 @@ public abstract partial class NodeCore
         timers.Clear();
         Budgets.Clear();
         JoinQuotas.Clear();
+        cutGroups.Clear();
+        Shuffler?.Reset();
         foreach (var table in tables.Values)
         {
             table.Clear();

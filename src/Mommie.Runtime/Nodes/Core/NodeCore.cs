@@ -23,7 +23,6 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     private (string? Name, TimeSpan Length) lastDuration;
     private long arrivals;
     private long errors;
-    private long cuts;
     private bool isInitialised;
     private bool replaysFormat1;
     private bool replaysFormat2;
@@ -251,8 +250,6 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
         tables.TryGetValue(typeof(TRecord), out var table) ? (StatementTable<TRecord>)table : null;
 
     internal void Release(WireStatement statement) => effects.Release(statement);
-
-    internal void IsCut() => cuts++;
 
     internal long NextArrival() => arrivals++;
 

@@ -216,6 +216,7 @@ public abstract class Match<TInstance> : Match
     internal override bool Find()
     {
         isChosen = isUnfired = false;
+        State.Passed = null;
         if (IsDelayed)
         {
             SearchDelayed();
@@ -227,6 +228,9 @@ public abstract class Match<TInstance> : Match
 
         return isChosen;
     }
+
+    /// <summary>Whether <see cref="Choose"/> would refuse an instance, and change nothing, for the rest of this search.</summary>
+    internal bool IsSettled(TInstance instance) => IsFired(instance) || (State.Passed ??= []).Contains(instance);
 
     internal override void SkipChosen() => (State.Skipped ??= []).Add(State.Chosen!);
 
@@ -292,8 +296,16 @@ public abstract class Match<TInstance> : Match
     /// <summary>Says that an instance is enabled.</summary>
     /// <param name="instance">The instance.</param>
     /// <returns>Whether it fires now, so that nothing else has to be looked for.</returns>
-    protected bool Choose(TInstance instance) =>
-        (isUnfired || !IsFired(instance)) && (!IsDelayed || IsDue(instance)) && TryPick(instance);
+    protected bool Choose(TInstance instance)
+    {
+        if ((isUnfired || !IsFired(instance)) && (!IsDelayed || IsDue(instance)) && TryPick(instance))
+        {
+            return true;
+        }
+
+        State.Passed?.Add(instance);
+        return false;
+    }
 
     /// <summary>How long the instance that is being chosen must have been enabled without interruption.</summary>
     /// <returns>The time.</returns>

@@ -26,6 +26,13 @@ public abstract class TransitionState
     /// <summary>Whether the elements of a match determine its one instance, so that no name is chosen for it.</summary>
     public bool HasOneInstance { get; init; }
 
+    /// <summary>Whether rules prune its search for a quorum. It may then fire where code without them did not.</summary>
+    public bool HasQuorumRules
+    {
+        get;
+        init => Core.HasQuorumRules |= field = value;
+    }
+
     internal NodeCore Core { get; }
 
     /// <summary>Its number in <see cref="WaitLists"/>; negative unless its matches can become dormant.</summary>
@@ -38,6 +45,14 @@ public abstract class TransitionState
     /// <param name="make">Makes the match of a statement.</param>
     public void RecreateWith<TRecord>(Func<Held<TRecord>, Match> make)
         where TRecord : class, IRecord => Number = Core.WaitLists.Register(statement => make((Held<TRecord>)statement));
+
+    /// <summary>The values of a FOR, in the order in which a simulated node tries them.</summary>
+    /// <typeparam name="T">Their type.</typeparam>
+    /// <param name="site">Distinguishes the FORs of a node.</param>
+    /// <param name="values">The values.</param>
+    /// <returns>The same values.</returns>
+    public IEnumerable<T> InAnyOrder<T>(int site, IEnumerable<T> values) =>
+        Core.Shuffler?.Shuffle(values, site, Core.Now, Core.Firings) ?? values;
 
     /// <summary>A match has had its turn to fire.</summary>
     internal abstract void EndTurn();
@@ -73,6 +88,9 @@ public sealed class Transition<TInstance>(NodeCore core, string name, int line, 
 
     /// <summary>The instances of the match being fired that were undone in the present state; null if there are none.</summary>
     internal HashSet<TInstance>? Skipped { get; set; }
+
+    /// <summary>The enabled instances that the search under way has passed over; null unless it is pruned.</summary>
+    internal HashSet<TInstance>? Passed { get; set; }
 
     /// <summary>While matches are being rebuilt: the deadlines that their instances had. Otherwise null.</summary>
     internal Dictionary<TInstance, TimeSpan>? Deadlines { get; private set; }

@@ -16,10 +16,10 @@ open Mommie.Core.CSharp.Running.Watched
 open Mommie.Core.CSharp.Running.MatchSteps
 open Mommie.Core.CSharp.Running.MatchPlans
 
-/// The values that make an instance, and their type.
-let instance (cx: Context) (t: Transition) : CsType * CsExpr =
+/// An instance and its type, from the values of its names.
+let private instanceOf (cx: Context) (t: Transition) (values: CsExpr list) : CsType * CsExpr =
     let binders = instanceBinders t |> List.distinctBy _.Name
-    let values = binders |> List.map (fun b -> cx.Type b.Type, Word(cx.Local b.Name))
+    let values = List.zip (binders |> List.map (_.Type >> cx.Type)) values
 
     // Each call is an instance of its own.
     let values =
@@ -32,6 +32,13 @@ let instance (cx: Context) (t: Transition) : CsType * CsExpr =
     | [ one ] -> one
     | several -> TupleOf(List.map fst several), TupleValue(List.map snd several)
 
+/// The values that make an instance, and their type.
+let instance (cx: Context) (t: Transition) : CsType * CsExpr =
+    instanceBinders t
+    |> List.distinctBy _.Name
+    |> List.map (fun b -> Word(cx.Local b.Name))
+    |> instanceOf cx t
+
 /// The match class under translation.
 type private MatchClass =
     {
@@ -40,6 +47,8 @@ type private MatchClass =
         Owner: Node
         Transition: Transition
         Env: Env
+        /// what the matches of the transition share
+        State: CsExpr
         /// the value that identifies an instance
         Instance: CsExpr
         /// whether the instance is known before any choice is made
@@ -133,6 +142,18 @@ let private guarded (m: MatchClass) (statements: CsStatement list) (steps: Plann
             )
         ]
 
+/// What the loop of a choice goes through, out of `all`.
+let private candidates (m: MatchClass) (choice: Step) (rest: PlannedStep list) (all: CsExpr) : CsExpr =
+    let cx, t = m.Context, m.Transition
+
+    match choice.Origin with
+    | Origin.Pick g when cx.Simulates ->
+        let site = m.Owner.Transitions |> List.collect _.Picks |> List.findIndex ((=) g)
+        call m.State "InAnyOrder" [ Word(string site); all ]
+    | Origin.Pattern _ ->
+        QuorumSources.narrowed m.Env m.Owner t (instanceOf cx t >> snd) (choice, rest |> List.map _.Step) all
+    | _ -> all
+
 /// The search for an enabled instance.
 let rec private search (m: MatchClass) (steps: PlannedStep list) : CsStatement list =
     let cx = m.Context
@@ -161,7 +182,7 @@ let rec private search (m: MatchClass) (steps: PlannedStep list) : CsStatement l
                 ForEach(
                     typ,
                     each,
-                    source,
+                    candidates m planned.Step rest source,
                     (names |> List.map (fun (b, value) -> Assign(Word(cx.Local b.Name), value)))
                     @ guarded m (search m rest) rest
                 )
@@ -281,6 +302,7 @@ let declaration
             Owner = n
             Transition = t
             Env = env
+            State = Member(Word "node", state)
             Instance = instanceValue
             IsGiven = plan.IsGiven
         }

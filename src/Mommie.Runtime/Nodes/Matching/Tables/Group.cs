@@ -133,37 +133,25 @@ public sealed class Group<TRecord, TPart> : Tally
         Func<Said<TRecord>, bool> condition,
         long count,
         bool exactly
-    )
-    {
-        var choices = new List<KeyValuePair<Principal, List<TRecord>>>();
-        foreach (var i in Enumerable.Range(0, IssuerCount).Where(i => members.Contains(EnvelopeAt(i).Issuer)))
-        {
-            var records = OthersAt(i)
-                .ToArray()
-                .Select(s => s.Said)
-                .Prepend(FirstAt(i))
-                .Where(s => core.Satisfies(condition, s))
-                .Select(s => s.Record)
-                .Distinct()
-                .ToList();
-            if (records.Count > 0)
-            {
-                choices.Add(new(EnvelopeAt(i).Issuer, records));
-            }
-        }
+    ) => Limited(Patterns.QuorumsOf(Part, ChoicesOf(members, condition), count, exactly));
 
-        var tried = 0;
-        foreach (var quorum in Patterns.QuorumsOf(Part, choices, count, exactly))
-        {
-            if (++tried > NodeCore.MaxChoices)
-            {
-                core.IsCut();
-                yield break;
-            }
-
-            yield return quorum;
-        }
-    }
+    /// <summary>The same quorums in the same order, without most of those that a rule excludes.</summary>
+    /// <param name="members">The set out of which issuers are taken.</param>
+    /// <param name="condition">The condition on one statement.</param>
+    /// <param name="count">How many issuers are needed.</param>
+    /// <param name="exactly">Whether only sets of exactly that size count.</param>
+    /// <param name="rule">Holds for every quorum that enables an instance.</param>
+    /// <returns>The quorums. Some may be repeated.</returns>
+    public IEnumerable<Quorum<TRecord, TPart>> Quorums(
+        ValueSet<Principal> members,
+        Func<Said<TRecord>, bool> condition,
+        long count,
+        bool exactly,
+        Func<QuorumRules<TRecord>, QuorumRule> rule
+    ) =>
+        core.PrunesQuorums
+            ? Pruned(ChoicesOf(members, condition), count, exactly, rule)
+            : Quorums(members, condition, count, exactly);
 
     internal override Principal PayerAt(int index) => EnvelopeAt(index).Quota!.Payer;
 
@@ -213,6 +201,79 @@ public sealed class Group<TRecord, TPart> : Tally
     }
 
     internal void Retire() => IsGone = true;
+
+    private List<KeyValuePair<Principal, List<TRecord>>> ChoicesOf(
+        ValueSet<Principal> members,
+        Func<Said<TRecord>, bool> condition
+    )
+    {
+        var choices = new List<KeyValuePair<Principal, List<TRecord>>>();
+        foreach (var i in Enumerable.Range(0, IssuerCount).Where(i => members.Contains(EnvelopeAt(i).Issuer)))
+        {
+            var records = OthersAt(i)
+                .ToArray()
+                .Select(s => s.Said)
+                .Prepend(FirstAt(i))
+                .Where(s => core.Satisfies(condition, s))
+                .Select(s => s.Record)
+                .Distinct()
+                .ToList();
+            if (records.Count > 0)
+            {
+                choices.Add(new(EnvelopeAt(i).Issuer, records));
+            }
+        }
+
+        return choices;
+    }
+
+    private IEnumerable<Quorum<TRecord, TPart>> Limited(IEnumerable<Quorum<TRecord, TPart>> quorums)
+    {
+        var tried = 0;
+        foreach (var quorum in quorums)
+        {
+            if (++tried > NodeCore.MaxChoices)
+            {
+                core.CutQuorums(NewIssuers);
+                yield break;
+            }
+
+            yield return quorum;
+        }
+    }
+
+    // Replay needs the first enabled quorum whenever the unpruned search finds one. Pruning keeps the order and omits no enabled
+    // quorum, so it reaches that one within the same limit. If it gives up, the unpruned search runs with a limit of its own.
+    private IEnumerable<Quorum<TRecord, TPart>> Pruned(
+        List<KeyValuePair<Principal, List<TRecord>>> choices,
+        long count,
+        bool exactly,
+        Func<QuorumRules<TRecord>, QuorumRule> rule
+    )
+    {
+        // The first quorum is usually enabled, and often the only one.
+        var all = Patterns.QuorumsOf(Part, choices, count, exactly);
+        foreach (var first in all.Take(1))
+        {
+            yield return first;
+        }
+
+        if (choices.Count < count || (choices.Count == count && choices.TrueForAll(static c => c.Value.Count == 1)))
+        {
+            yield break;
+        }
+
+        var search = new PrunedQuorums<TRecord>(choices, (int)count);
+        foreach (var quorum in Limited(search.Admitted(rule, exactly).Select(r => new Quorum<TRecord, TPart>(Part, r))))
+        {
+            yield return quorum;
+        }
+
+        foreach (var quorum in search.HasGivenUp ? Limited(all) : [])
+        {
+            yield return quorum;
+        }
+    }
 
     private Envelope EnvelopeAt(int index) => IsTallied ? VoterAt(index) : issuers![index].First.Envelope;
 
