@@ -57,6 +57,7 @@ internal sealed class DurableCore : INodeCore
         core = setup.CreateCore(outbound);
         calls = new(core);
         snapshot = new(setup, core, outbound, Guard, calls, parts);
+        parts.Add(new QuorumPruning(this));
         if (setup.HasRestartStep(setup.Self))
         {
             parts.Add(lives = new(setup, RestartStep, Forget));

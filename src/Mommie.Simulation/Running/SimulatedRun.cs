@@ -56,6 +56,7 @@ internal sealed class SimulatedRun
     {
         this.system = system;
         var dice = new Dice(seed);
+        Program = VariedChoices.Of(system.Program, dice.Other(-2));
         Content = system.NewContent();
         judge = system.NewJudge(Content);
         watch = new(system, judge);
@@ -124,6 +125,9 @@ internal sealed class SimulatedRun
         }
     }
 
+    /// <summary>The program, with the choices that FOR makes in this run.</summary>
+    internal NodeProgram Program { get; }
+
     /// <summary>Who fails.</summary>
     internal Faults Faults { get; }
 
@@ -172,6 +176,10 @@ internal sealed class SimulatedRun
         let firing = core.Counters.LastUndone
         where firing is not null
         select (core.Me, firing);
+
+    /// <summary>The transitions whose candidates honest nodes have skipped.</summary>
+    internal IEnumerable<(Principal Node, Cut Cut)> Cuts =>
+        honest.SelectMany(core => ((NodeCore)core).CutTransitions.Select(cut => (core.Me, cut)));
 
     private bool IsIdle => scheduler.Now - (partitions.End > lastTurn ? partitions.End : lastTurn) >= patience;
 
@@ -317,7 +325,7 @@ internal sealed class SimulatedRun
     }
 
     private SimulatedProgram WatchedProgram(Principal me) =>
-        new(system.Program, (create, host) => Watched(create(new WatchedHost(me, host, statements))));
+        new(Program, (create, host) => Watched(create(new WatchedHost(me, host, statements))));
 
     // A core that the INVARIANTs are about.
     private TapedCore Watched(INodeCore core)
@@ -350,7 +358,7 @@ internal sealed class SimulatedRun
     {
         var watched = SetupOf(me, WatchedProgram(me), null!, knowsAllContent: true);
         var shadow = new Shadow(watched.CreateCore, watch, statements);
-        var program = new SimulatedProgram(system.Program, shadow.Follow);
+        var program = new SimulatedProgram(Program, shadow.Follow);
         var machine = new Machine(me.Name, shadow, scheduler, weather, dice.Other(1));
         machine.Seat = Place(
             loop =>
@@ -383,7 +391,7 @@ internal sealed class SimulatedRun
         {
             var own = dice.Other(face);
             var program = new SimulatedProgram(
-                system.Program,
+                Program,
                 (create, host) =>
                 {
                     host = meddles ? new WideningHost(host, [.. system.Everybody], own.Other(300)) : host;

@@ -69,6 +69,9 @@ internal enum EntryKind : byte
     /// <summary>A ticket, or an attestation that no logged message causes.</summary>
     Attesting = 26,
 
+    /// <summary>Whether the searches for quorums are pruned in the entries that follow.</summary>
+    Pruning = 27,
+
     /// <summary>The entries that follow refuse TRUSTED parties in values.</summary>
-    Outsiders = 30,
+    Outsiders = 28,
 }

@@ -27,6 +27,9 @@ internal enum SectionKind : byte
     /// <summary>The tickets of attestations.</summary>
     Tickets = 8,
 
+    /// <summary>Present if the searches for quorums are pruned.</summary>
+    Pruning = 9,
+
     /// <summary>That the node refuses TRUSTED parties in values, and whether its state has one from before.</summary>
     Outsiders = 10,
 }

@@ -183,6 +183,8 @@ public abstract partial class NodeCore
         timers.Clear();
         Budgets.Clear();
         JoinQuotas.Clear();
+        cutGroups.Clear();
+        Shuffler?.Reset();
         foreach (var table in tables.Values)
         {
             table.Clear();
