@@ -9,6 +9,8 @@ open Mommie.Proof.Sites
 open Mommie.Proof.Vocabulary
 open Mommie.Proof.Legs
 open Mommie.Proof.Obligation
+open Mommie.Proof.Attacks
+open Mommie.Proof.Ways
 
 let private named: Term = "o"
 let private verifier: Term = "w"
