@@ -165,9 +165,16 @@ let private explain (site: Site) (leg: Leg) (key: KeyDescription) (scene: Scene)
                     note $"Anyone has that key: {keyText key}."
                 else
                     note $"{attacker} may be Byzantine, and has that key too: {keyText key}."
-                $"With it, {attacker} connects to {peer} as {victim}, and acknowledges statements in its name."
-                |> forges attacker victim peer "acknowledgements"
-                note $"{peer} stops retransmitting statements that {victim} never received."
+                if scene.Answers.TryFind "direction" = Some "receiver" then
+                    $"With it, {attacker} connects to {peer} as {victim}, and acknowledges statements in its name."
+                    |> forges attacker victim peer "acknowledgements"
+
+                    note $"{peer} stops retransmitting statements that {victim} never received."
+                else
+                    $"With it, {attacker} connects to {peer} as {victim}, whenever {victim} does."
+                    |> forges attacker victim peer "a handshake"
+
+                    note $"Each time {peer} drops the real connection, so the statements of {victim} never get through."
             ]
         Mend = Some $"Use HMAC-SHA256 instead of {leg.Use.Text} on the line `{leg.Line.Text}`."
     }

@@ -67,15 +67,19 @@ internal sealed class AttestationHost
         return (refusal, attestations.Owed > owed);
     }
 
-    /// <summary>Attestations usually come by themselves. If those of a message are late, its sender is told.</summary>
-    public void AskLater(Link link, UnattestedMessage message) =>
+    /// <summary>
+    /// Attestations usually come by themselves. If those of a message are late, its sender is told, and again for as long as that
+    /// helps: a batch may never be retransmitted in the same composition.
+    /// </summary>
+    public void AskLater(Link link, UnattestedMessage message, int lackedBefore = int.MaxValue) =>
         loop.After(
             DelayedReceipts.MaxDelay,
             () =>
             {
-                if (message.Awaited.Count > 0)
+                if (message.Awaited.Count > 0 && message.Awaited.Count < lackedBefore)
                 {
                     Reattesting.Ask(link, message);
+                    AskLater(link, message, message.Awaited.Count);
                     loop.Ready(node);
                 }
             }

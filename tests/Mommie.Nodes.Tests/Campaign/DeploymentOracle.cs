@@ -120,6 +120,8 @@ internal sealed class DeploymentOracle(
         excuse ??=
             refuted.Any() && (byInsiders.Count == 0 || Excuse(system, byInsiders) is not null)
                 ? "the simulator has no outsider"
+            : refuted.Any() && refuted.All(o => o.Attack.Any(step => step.Contains("drops the real connection")))
+                ? "an impostor of the issuer has to reconnect for ever"
             : system.Plan.Channels.Any(c => IsOneWay(system.Plan, c))
                 ? "nodes secure both directions of a one-way channel"
             : null;
