@@ -88,7 +88,7 @@ internal sealed class Cluster : IAsyncDisposable
         };
 
     /// <summary>Makes directories of keys for a plan in which one mechanism serves everybody.</summary>
-    public void MakeKeys(string directory, string mechanism, PlanKeys kind, bool secure)
+    public void MakeKeys(string directory, string mechanism, PlanKeys kind, bool secure, Type? custom = null)
     {
         string[] everybody = [.. Plan.Principals.Select(p => p.Name)];
         var line = new PlanLine(
@@ -96,7 +96,7 @@ internal sealed class Cluster : IAsyncDisposable
             everybody,
             everybody,
             false,
-            [new(mechanism, kind, null)],
+            [new(mechanism, kind, null) { Class = custom?.FullName }],
             "* -> * : " + mechanism
         );
         Plan = Plan with { Authentication = [line], Channels = secure ? [new("TLS", everybody, everybody)] : [] };

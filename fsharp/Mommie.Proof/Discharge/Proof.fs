@@ -54,7 +54,6 @@ let questions: (Code list * (Context -> Sites.Site -> Obligation list)) list =
         [ Code.Trust; Code.Bind; Code.Keys ], atIntake Bystanders.obligations
         [ Code.Trust; Code.Authentic; Code.Bind; Code.Keys ], atIntake Echoes.obligations
         [ Code.AuditTransfer; Code.Cover ], asIssued Holders.obligations
-        [ Code.AuditTransfer ], atIntake NamedAuditors.obligations
         [ Code.Handshake ], asIssued Handshake.handshake
     ]
 

@@ -120,20 +120,6 @@ let rec deploymentTerm (e: Mommie.Core.Syntax.Tree.Expr) : Term option =
     | Mommie.Core.Syntax.Tree.Binary(BinaryOp.Multiply, a, b) -> both "*" a b
     | _ -> None
 
-/// The number that an expression of a deployment is; `ofConstant` says what constants are.
-let rec deploymentNumber (ofConstant: string -> int64 option) (e: Mommie.Core.Syntax.Tree.Expr) : int64 option =
-    let both op a b =
-        Option.map2 op (deploymentNumber ofConstant a) (deploymentNumber ofConstant b)
-
-    match e.Node with
-    | Mommie.Core.Syntax.Tree.IntLiteral n -> Some n
-    | Mommie.Core.Syntax.Tree.Identifier n -> ofConstant n
-    | Mommie.Core.Syntax.Tree.Unary(UnaryOp.Negate, a) -> deploymentNumber ofConstant a |> Option.map (~-)
-    | Mommie.Core.Syntax.Tree.Binary(BinaryOp.Add, a, b) -> both (+) a b
-    | Mommie.Core.Syntax.Tree.Binary(BinaryOp.Subtract, a, b) -> both (-) a b
-    | Mommie.Core.Syntax.Tree.Binary(BinaryOp.Multiply, a, b) -> both (*) a b
-    | _ -> None
-
 /// What is known of constants and sizes: ASSUME, the constants that the deployment binds, and the principals that it names.
 let basis (ctx: Context) =
     let program = ctx.Program

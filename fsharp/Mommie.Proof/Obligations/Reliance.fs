@@ -87,7 +87,7 @@ let private numbers (ctx: Context) (role: string) (threshold: Mommie.Core.Syntax
         |> List.filter (fun f -> root ctx.Program f.Role = root ctx.Program role)
         |> List.map (fun f -> f.AtMost |> Option.bind scene.Number)
 
-    match n, Arithmetic.deploymentNumber constant threshold with
+    match n, thresholdValue constant threshold with
     | Some n, Some t ->
         let who =
             "In a cluster that ASSUME allows, "

@@ -3,6 +3,7 @@ using System.Buffers.Binary;
 using System.Text;
 using Mommie.Runtime.Hosting.Connections.Security;
 using Mommie.Runtime.Hosting.Durability;
+using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Modules.Tokens;
 
 namespace Mommie.Runtime.Hosting.Connections;
@@ -205,7 +206,8 @@ internal sealed class Handshake(
         await stream.ReadExactlyAsync(header, deadline);
         var length = BinaryPrimitives.ReadUInt16LittleEndian(header) - 1;
         var kind = (Message)header[2];
-        if (length is < 0 or > LargestMessage || (kind != expected && kind != Message.Refusal))
+        var largest = kind == Message.Proof ? PlanCheck.LargestProof : LargestMessage;
+        if (length < 0 || length > largest || (kind != expected && kind != Message.Refusal))
         {
             throw new HandshakeException("the other end speaks something else");
         }

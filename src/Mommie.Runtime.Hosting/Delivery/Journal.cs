@@ -221,7 +221,7 @@ internal sealed class Journal
             }
         }
 
-        outbox.Restore(all);
+        outbox.Restore(all.Concat(owed.Where(p => p.IsRepetition)));
     }
 
     /// <summary>Saves the publications, and what each verifier is owed. One that travels in stages is sent directly after a load.</summary>
@@ -322,16 +322,23 @@ internal sealed class Journal
         }
     }
 
-    // The original keeps its place in the queues, or each request would put it further back.
+    // The original keeps its place in the queues, or each request would put it further back. Requests cannot pile up either.
     private static bool SendAgain(Publication attestation, TimeSpan now)
     {
-        var connected = Array.FindAll(attestation.Verifiers, outbox => outbox.Link is not null);
-        var repetition = new Publication(attestation.Statement, [], connected, attestation.Number, now)
+        attestation.Repetitions ??= [];
+        foreach (var outbox in attestation.Verifiers.Where(outbox => outbox.Link is not null))
         {
-            IsRepetition = true,
-        };
-        Array.ForEach(connected, outbox => outbox.Add(repetition, now));
-        return connected.Length > 0;
+            if (attestation.Repetitions.GetValueOrDefault(outbox) is not { Owed: > 0 })
+            {
+                var repetition = new Publication(attestation.Statement, [], [outbox], attestation.Number, now)
+                {
+                    IsRepetition = true,
+                };
+                outbox.Add(attestation.Repetitions[outbox] = repetition, now);
+            }
+        }
+
+        return true;
     }
 
     // Queues drop it when they next come to it.

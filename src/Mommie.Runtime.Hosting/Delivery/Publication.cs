@@ -50,6 +50,9 @@ internal sealed class Publication(
     /// <summary>Whether it only repeats an attestation. It is neither saved nor retained: whoever misses it asks again.</summary>
     public bool IsRepetition { get; init; }
 
+    /// <summary>Of an attestation: its latest repetition for each receiver; null if it has had none.</summary>
+    public Dictionary<Outbox, Publication>? Repetitions { get; set; }
+
     /// <summary>The hash that names it in stages; null if it has none.</summary>
     public string? StagedAs { get; set; }
 

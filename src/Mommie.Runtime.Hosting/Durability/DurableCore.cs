@@ -63,6 +63,11 @@ internal sealed class DurableCore : INodeCore
             parts.Add(lives = new(setup, RestartStep, Forget));
         }
 
+        if (core is NodeCore generated)
+        {
+            parts.Add(new IntakeRule(generated, this));
+        }
+
         if (core is NodeCore { Outsiders: { } outsiders })
         {
             parts.Add(new OutsiderRule(outsiders, this));

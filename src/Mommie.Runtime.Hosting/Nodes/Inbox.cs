@@ -168,7 +168,7 @@ internal sealed class Inbox(
             opened.Clear();
             answers.Clear();
             admission = null;
-            var (refusal, isNoted) =
+            var (refusal, isAttested) =
                 attesting?.Open(peer, channel, content, opened) ?? (setup.Notary.Open(content, channel, opened), false);
             if (refusal is { } reason)
             {
@@ -180,13 +180,7 @@ internal sealed class Inbox(
             }
 
             admission = chunks?.Admit(peer, channel, content, opened);
-            if (isNoted)
-            {
-                // Whoever said it counts on being attested, also where this node has no other use for it.
-                Log(channel, content);
-            }
-
-            Deliver(peer, channel, content, isNoted);
+            Deliver(peer, channel, content, isAttested);
             return null;
         }
         catch (Exception e)
@@ -201,26 +195,32 @@ internal sealed class Inbox(
         }
     }
 
-    private void Deliver(Peer peer, Principal? channel, ReadOnlySpan<byte> content, bool isNoted)
+    // An issuer counts on being attested, so such a message is logged even if the node has no other use for it.
+    private void Deliver(Peer peer, Principal? channel, ReadOnlySpan<byte> content, bool isAttested)
     {
         Refusal? refusal = null;
-        for (var i = 0; i < opened.Count; i++)
+        var isNeeded = isAttested;
+        try
         {
-            var (item, intake) = (opened[i], Deliver(i));
-            if (
-                !isNoted && (intake is Intake.Held or Intake.Counted || (intake == Intake.Known && item.HasNewEvidence))
-            )
+            for (var i = 0; i < opened.Count; i++)
             {
-                isNoted = true;
-                Log(channel, content);
+                var (item, intake) = (opened[i], Deliver(i));
+                isNeeded |= intake is Intake.Held or Intake.Counted || (intake == Intake.Known && item.HasNewEvidence);
+                Keep(item.Statement, intake);
+                refusal = (IsDeferred(i) ? Refusal.NoRoom : Judge(peer, item.Statement, intake)) ?? refusal;
+                if (!item.Cited)
+                {
+                    answers.Add((item.Statement, intake, refusal));
+                    refusal = null;
+                }
             }
-
-            Keep(item.Statement, intake);
-            refusal = (IsDeferred(i) ? Refusal.NoRoom : Judge(peer, item.Statement, intake)) ?? refusal;
-            if (!item.Cited)
+        }
+        finally
+        {
+            // Last, since taking a statement in may log the rule under which it is to be replayed.
+            if (isNeeded)
             {
-                answers.Add((item.Statement, intake, refusal));
-                refusal = null;
+                Log(channel, content);
             }
         }
     }

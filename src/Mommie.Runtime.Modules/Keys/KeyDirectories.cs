@@ -26,7 +26,7 @@ public static class KeyDirectories
     /// <summary>As <see cref="Create"/>. Before the directories are renamed, <paramref name="complete"/> may add to them.</summary>
     internal static string? CreateWith(Plan plan, string directory, bool overwrite, Action<Plan, string> complete)
     {
-        if (PlanCheck.Problem(plan) is { } problem)
+        if ((PlanCheck.Problem(plan) ?? PlanCheck.ProblemOfKeys(plan)) is { } problem)
         {
             return $"there are no keys for this plan: {problem}";
         }

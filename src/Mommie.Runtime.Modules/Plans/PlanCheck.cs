@@ -8,6 +8,9 @@ public static class PlanCheck
     /// <summary>The number of the format of plans.</summary>
     public const int Format = 1;
 
+    /// <summary>The largest token, in bytes: any of them may have to be the proof of a handshake.</summary>
+    internal const int LargestProof = ushort.MaxValue - 1;
+
     // The numbers of principals and of mechanisms are written with 16 bits; the last one means none.
     private const int Most = ushort.MaxValue - 1;
 
@@ -63,6 +66,18 @@ public static class PlanCheck
                 .Select(l => ProblemOf(l, names))
                 .FirstOrDefault(p => p is not null);
     }
+
+    /// <summary>Tries the custom signatures of a plan without a <see cref="Problem"/>, which takes a key of each.</summary>
+    /// <returns>Null, or what is wrong.</returns>
+    internal static string? ProblemOfKeys(Plan plan) =>
+        plan
+            .Authentication.Concat(plan.NonRepudiation)
+            .SelectMany(line => line.Mechanisms)
+            .Where(use => use is { Class: not null, Keys: PlanKeys.Issuer })
+            .DistinctBy(use => use.Class)
+            .Where(use => Mechanism.Of(use)!.NewKey().Public is null)
+            .Select(use => $"{use.Name} is a signature, but NewKey of {use.Class} returns no public key")
+            .FirstOrDefault();
 
     // Names become names of files.
     private static bool IsName(string name) =>
@@ -121,6 +136,11 @@ public static class PlanCheck
             if (mechanism.Keys != use.Keys || use.Keys == PlanKeys.Group != use.Group is not null)
             {
                 return $"the keys of {use.Name} in the line `{line.Text}` are not those of the mechanism";
+            }
+
+            if (use.Class is not null && mechanism.TokenSize is < 1 or > LargestProof)
+            {
+                return $"the tokens of {use.Class} have {mechanism.TokenSize} bytes, and 1 to {LargestProof} are allowed";
             }
 
             if (use.Group is { } group && !line.From.Concat(line.To).All(group.Contains))

@@ -33,10 +33,26 @@ public readonly record struct Said<TRecord>(
     /// <param name="me">The local node.</param>
     /// <param name="verifiers">Its verifiers; null where they depend on more than constants.</param>
     /// <param name="auditors">Its auditors; null where they depend on more than constants.</param>
-    /// <returns>Whether the node can be among its verifiers if the statement says so, and its auditors are among those.</returns>
+    /// <returns>
+    /// Whether its auditors are among those, and the node and each auditor can be among its verifiers if the statement says so.
+    /// An auditor would drop it otherwise, and this node could not cite it.
+    /// </returns>
     public bool CanBeFor(Principal me, ValueSet<Principal>? verifiers, Auditors? auditors) =>
-        (verifiers is null || verifiers.Contains(me) || !Verifiers.Contains(me))
+        (verifiers is null || AreOthersBystanders(verifiers, me))
         && (auditors is not { } all || all.IsAnyone || (!Auditors.IsAnyone && all.ContainsAll(Auditors.Members)));
+
+    private bool AreOthersBystanders(ValueSet<Principal> possible, Principal me)
+    {
+        foreach (var verifier in Verifiers)
+        {
+            if ((verifier == me || Auditors.Contains(verifier)) && !possible.Contains(verifier))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 }
 
 /// <summary>Issuers that vouch for one record, or for one univalent part of their records.</summary>

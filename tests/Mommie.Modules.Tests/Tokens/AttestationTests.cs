@@ -119,6 +119,26 @@ public sealed class AttestationTests
     }
 
     [Fact]
+    public void A_cycle_of_lines_does_not_make_a_set_attest_without_end()
+    {
+        var deployment = Of([By(Everybody, "d", "r1 r2 r3", 0), Codes]);
+        var pending = new Queue<WireStatement>([Said("c", "d", Auditors.NoOne)]);
+        var count = 0;
+        for (; count < 1_000 && pending.TryDequeue(out var statement); count++)
+        {
+            foreach (var party in deployment[statement.Issuer.Name].Attestations!.PartiesOf(statement))
+            {
+                deployment[party.Name]
+                    .Open(deployment.Sealed(statement, party.Name), null, new List<OpenedStatement>());
+                deployment[party.Name].Attestations!.TakeOwed().ToList().ForEach(pending.Enqueue);
+            }
+        }
+
+        // The statement, three attestations, and two of each of those.
+        Assert.Equal(1 + 3 + 6, count);
+    }
+
+    [Fact]
     public void An_attestation_is_no_evidence()
     {
         // Whoever holds the group key of d's line to r3 could have made this.

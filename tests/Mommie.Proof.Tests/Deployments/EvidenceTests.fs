@@ -59,24 +59,6 @@ let private holders: Test list =
         holds "an honest issuer names only its signed verifiers" "B BYZANTINE;" "S -> B : RSA;" own []
         holds "the signature that convinced the holder convinces the next" "S BYZANTINE;" "S -> B : RSA;" "" []
 
-        holds "every auditor has the same party" "S BYZANTINE;" "" "S -> * : TTP(z);" []
-        holds
-            "an honest issuer names no auditor of an unused line"
-            "K BYZANTINE;"
-            ""
-            "S -> B : TTP(z); S -> * : RSA;"
-            []
-
-        test "a Byzantine issuer names the auditor of an unused line" {
-            let lines =
-                "[Authentication] * <-> * : HMAC-SHA256; [Non-repudiation] S -> B : TTP(s1); S -> * : RSA;"
-
-            let r =
-                verify (invoicing "S BYZANTINE;" "Bank IN B") $"[Principals] s1 : Seller; {lines}"
-
-            Expect.equal r.Verdict DeploymentVerdict.Undecided (describe r)
-        }
-
         expects
             "the only Byzantine node is the other line's auditor"
             ((invoicing "U BYZANTINE;" "Broker IN K").Replace("FAULTS", "ASSUME COUNT(U) == 1; FAULTS"))

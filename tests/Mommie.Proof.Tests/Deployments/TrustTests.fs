@@ -56,6 +56,29 @@ let private unusedLines (auditors: string) (lines: string) : int list =
     |> List.filter (fun d -> d.Code = "MOM3025")
     |> List.map (fun d -> d.Span.StartLine - 2)
 
+/// Parameters that the prover and the plan must read alike.
+let private parameters: Test list =
+    let signed (parameters: string) : string =
+        $"MECHANISM TWO({parameters}) {{ KEY s(issuer) HELD BY issuer; KEY p(issuer) HELD BY ANYONE; TOKEN MADE WITH s CHECKED WITH p; }}"
+        + " [Authentication] * -> * : TWO(SHA-256, MD5);"
+
+    [
+        for names in [ "a, b"; "b, a" ] do
+            expects
+                $"a signature is as weak as its weakest hash, named {names}"
+                (metering "" "NOONE")
+                (signed names)
+                [ "BIND" ]
+
+        test "a threshold with an operator that neither can read is an error" {
+            let lines =
+                "[Authentication] * <-> * : HMAC-SHA256; [Non-repudiation] M -> * : MATRIX(A, (2 * f) / 2);"
+
+            let r = verify (metering "" "A") (preamble + lines)
+            Expect.contains (r.Diagnostics |> List.map _.Code) "MOM3005" (describe r)
+        }
+    ]
+
 let private group: string = "M -> G : ED25519; G -> M : GROUP-HMAC-SHA256;"
 
 let private handshakes: Test list =
@@ -242,4 +265,5 @@ let tests: Test =
             testList "handshakes" handshakes
             testList "bystanders" bystanders
             testList "echoes" echoes
+            testList "parameters" parameters
         ]

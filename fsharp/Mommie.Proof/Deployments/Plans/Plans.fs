@@ -139,23 +139,14 @@ let private keysOf (group: string list) (m: Mechanism) : Keys option =
     | None -> if m.Evidence.IsOnChannel then Some Keys.Channel else None
 
 /// The number that a threshold is.
-let rec private threshold (constants: (string * string) list) (e: Mommie.Core.Syntax.Tree.Expr) : int64 option =
-    let both f a b =
-        Option.map2 f (threshold constants a) (threshold constants b)
-
-    match e.Node with
-    | Mommie.Core.Syntax.Tree.IntLiteral n -> Some n
-    | Mommie.Core.Syntax.Tree.Identifier c ->
+let private threshold (constants: (string * string) list) : Mommie.Core.Syntax.Tree.Expr -> int64 option =
+    thresholdValue (fun c ->
         constants
         |> List.tryFind (fun (name, _) -> name = c)
         |> Option.bind (fun (_, text) ->
             match System.Int64.TryParse text with
             | true, n -> Some n
-            | _ -> None)
-    | Mommie.Core.Syntax.Tree.Binary(Mommie.Core.Syntax.Tree.BinaryOp.Add, a, b) -> both (+) a b
-    | Mommie.Core.Syntax.Tree.Binary(Mommie.Core.Syntax.Tree.BinaryOp.Subtract, a, b) -> both (-) a b
-    | Mommie.Core.Syntax.Tree.Binary(Mommie.Core.Syntax.Tree.BinaryOp.Multiply, a, b) -> both (*) a b
-    | _ -> None
+            | _ -> None))
 
 /// Who attests by a mechanism, and how many of them may lie; None for a mechanism of another kind.
 let private attesters (named: Who list -> string list) constants (u: Use) : Keys option =
@@ -195,6 +186,13 @@ let unsupported (isSimulated: bool) (program: Program) (builtIn: Catalogue) (d: 
 
         if isKnown then
             None
+        elif (keysOf [] u.Mechanism).IsNone then
+            Some(
+                refuse
+                    u.Span
+                    $"`{u.Text}` has keys that are neither pairwise, nor a group's or a verifier's, nor a signature's"
+                    "Describe its keys as those of HMAC, GROUP or SIGNATURE in `mommie mechanisms`."
+            )
         else
             Some(
                 refuse

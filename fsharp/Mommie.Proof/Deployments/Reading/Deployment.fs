@@ -185,16 +185,37 @@ type Deployment =
         File: string
     }
 
-/// The hash function among the arguments of a use.
-let hashOf (u: Use) =
-    u.Arguments
-    |> Map.toSeq
-    |> Seq.tryPick (fun (_, a) ->
-        match a with
-        | HashFunction h -> Some h
-        | Party _
-        | Integer _
-        | KeySize _ -> None)
+/// The hash function among the arguments of a use. A token is as weak as the weakest of several.
+let hashOf (u: Use) : string option =
+    [
+        for KeyValue(_, argument) in u.Arguments do
+            match argument with
+            | HashFunction h -> h
+            | Party _
+            | Integer _
+            | KeySize _ -> ()
+    ]
+    |> List.sortBy (fun h -> Map.tryFind h hashes = Some true)
+    |> List.tryHead
+
+/// The value of a mechanism's threshold, given those of the constants. None if it lacks one, or has another operator.
+let rec thresholdValue (ofConstant: string -> int64 option) (e: Mommie.Core.Syntax.Tree.Expr) : int64 option =
+    let both
+        (op: int64 -> int64 -> int64)
+        (a: Mommie.Core.Syntax.Tree.Expr)
+        (b: Mommie.Core.Syntax.Tree.Expr)
+        : int64 option =
+        Option.map2 op (thresholdValue ofConstant a) (thresholdValue ofConstant b)
+
+    match e.Node with
+    | Mommie.Core.Syntax.Tree.IntLiteral n -> Some n
+    | Mommie.Core.Syntax.Tree.Identifier n -> ofConstant n
+    | Mommie.Core.Syntax.Tree.Unary(Mommie.Core.Syntax.Tree.UnaryOp.Negate, a) ->
+        thresholdValue ofConstant a |> Option.map (~-)
+    | Mommie.Core.Syntax.Tree.Binary(Mommie.Core.Syntax.Tree.BinaryOp.Add, a, b) -> both (+) a b
+    | Mommie.Core.Syntax.Tree.Binary(Mommie.Core.Syntax.Tree.BinaryOp.Subtract, a, b) -> both (-) a b
+    | Mommie.Core.Syntax.Tree.Binary(Mommie.Core.Syntax.Tree.BinaryOp.Multiply, a, b) -> both (*) a b
+    | _ -> None
 
 /// The deployment without the lines that repeat an earlier line of their section word for word. They never match, and say
 /// nothing that the first does not: no obligation is another without them, only shorter.

@@ -90,7 +90,16 @@ let internal arguments (scope: Scope) (m: Mechanism) (args: MechanismArgument li
                             | _ -> Some(Party who))
                     | _ when List.contains p counts ->
                         match a with
-                        | Argument e -> Some(Integer e)
+                        | Argument e when (thresholdValue (fun _ -> Some 0L) e).IsSome -> Some(Integer e)
+                        | Argument e ->
+                            scope.Error(
+                                "MOM3005",
+                                e.Span,
+                                $"the threshold `{p}` of `{m.Name}` may use only numbers, constants, `+`, `-` and `*`",
+                                "Bind a constant to its value under [Constants], and name that."
+                            )
+
+                            None
                         | Hash n ->
                             scope.Error("MOM3005", n.Span, "`" + n.Text + "` is not a number", "Write a number.")
                             None

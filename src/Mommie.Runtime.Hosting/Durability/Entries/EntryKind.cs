@@ -74,4 +74,7 @@ internal enum EntryKind : byte
 
     /// <summary>The entries that follow refuse TRUSTED parties in values.</summary>
     Outsiders = 28,
+
+    /// <summary>In the entries that follow, the INTAKE test covers a statement's other verifiers.</summary>
+    Intake = 30,
 }

@@ -227,11 +227,32 @@ public sealed class Attestations
     private SortedSet<int> PartiesOf(in StatementText text) =>
         [.. parts.Rules.Attested(text).SelectMany(scheme => parts.Lines.Schemes[scheme].Attesters)];
 
+    // A Byzantine issuer can bring in a cycle of unused lines, and each attestation would be attested by every member of a set,
+    // without end. No proved chain visits a party twice, or has a set behind its first party.
+    private bool MayExtend(in StatementText text)
+    {
+        var depth = 0;
+        for (var link = text; link.RecordType == parts.Codec.Attestation; link = parts.Codec.Read(link.Record))
+        {
+            if (link.Issuer == parts.Me)
+            {
+                return false;
+            }
+
+            depth++;
+        }
+
+        return text.CanBeAttested
+            && (
+                depth <= 1
+                || parts.Rules.Attested(text).Any(s => parts.Lines.Schemes[s].Attesters.SetEquals([parts.Me]))
+            );
+    }
+
     private void Attest(in StatementText text, bool again)
     {
-        // Who attests in a circle would do so for ever.
         var name = NameOf(text.Whole);
-        if (!text.CanBeAttested || !(Cache.Add(parts.Me, name) || again))
+        if (!MayExtend(text) || !(Cache.Add(parts.Me, name) || again))
         {
             return;
         }

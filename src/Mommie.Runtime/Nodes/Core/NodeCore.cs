@@ -163,6 +163,12 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
         return Promises?.Observe(statement, intake) ?? intake;
     }
 
+    /// <summary>Whether the INTAKE test ignores a statement's other verifiers, as it did in the log that is being replayed.</summary>
+    internal bool TestsOnlyItself { get; set; }
+
+    /// <summary>Is told of a statement that fails the INTAKE test only because of its other verifiers.</summary>
+    internal Action? DroppedForOthers { get; set; }
+
     /// <summary>Changes the timeouts and the quota. Armed timers keep their deadlines, and held statements stay.</summary>
     /// <param name="durations">Each DURATION, by name.</param>
     /// <param name="budgetPerIssuer">The quota, as <see cref="NodeSetting.BudgetPerIssuer"/>.</param>

@@ -195,7 +195,20 @@ public sealed partial class StatementTable<TRecord>
             envelope.CanBeSaid = CanBeSaid is null || core.Satisfies(CanBeSaid, envelope.Around(record));
         }
 
-        return envelope.CanBeSaid;
+        return envelope.CanBeSaid || (envelope.IsVisible && WasAdmitted(envelope.Around(record)));
+    }
+
+    // Earlier releases tested no verifier but the node itself, so a replay of their logs admits more.
+    private bool WasAdmitted(Said<TRecord> said)
+    {
+        var own = said.IsFor(core.Me) ? ValueSet.Of(core.Me) : ValueSet<Principal>.Empty;
+        if (!core.Satisfies(CanBeSaid!, new Said<TRecord>(said.Issuer, own, said.Auditors, said.Record)))
+        {
+            return false;
+        }
+
+        core.DroppedForOthers?.Invoke();
+        return core.TestsOnlyItself;
     }
 
     // A dead statement wakes no match, so that the firing order does not depend on whether it is still held.
