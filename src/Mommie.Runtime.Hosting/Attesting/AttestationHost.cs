@@ -67,6 +67,20 @@ internal sealed class AttestationHost
         return (refusal, attestations.Owed > owed);
     }
 
+    /// <summary>Takes a frame about attestations.</summary>
+    /// <returns>Null, or why the link has to be closed.</returns>
+    public string? Receive(Link link, Principal? channel, FrameKind kind, ReadOnlySpan<byte> content)
+    {
+        loop.Ready(node);
+        if (kind != FrameKind.Reminder)
+        {
+            return Reattesting.Receive(link, kind, content);
+        }
+
+        TakeReminder(link.Peer, channel, content);
+        return null;
+    }
+
     /// <summary>
     /// Attestations usually come by themselves. If those of a message are late, its sender is told, and again for as long as that
     /// helps: a batch may never be retransmitted in the same composition.
@@ -94,7 +108,12 @@ internal sealed class AttestationHost
             foreach (var message in names.SelectMany(unattested.TakeAttested))
             {
                 var pinned = message.Shortfall.Names;
-                if (open(message))
+                if (message.IsReminder)
+                {
+                    TakeReminder(message.Peer, message.Channel, message.Content);
+                    unattested.Unpin(pinned);
+                }
+                else if (open(message))
                 {
                     unattested.Unpin(pinned);
                 }
@@ -116,6 +135,19 @@ internal sealed class AttestationHost
             {
                 durable.Attest(attestation);
             }
+        }
+    }
+
+    // The line from the issuer may rely on a further party, which has been reminded too.
+    private void TakeReminder(Peer peer, Principal? channel, ReadOnlySpan<byte> content)
+    {
+        var owed = attestations.Owed;
+        attestations.Sender = peer.Principal;
+        attestations.Remind(content, channel);
+        log?.LogAttested(owed);
+        if (attestations.Shortfall is { } shortfall)
+        {
+            unattested.Add(new(peer, channel, content.ToArray(), shortfall) { IsReminder = true }, loop.Now);
         }
     }
 }

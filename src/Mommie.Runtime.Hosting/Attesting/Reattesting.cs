@@ -42,9 +42,9 @@ internal sealed class Reattesting(NodeSetup setup, Attestations attestations, Co
         }
     }
 
-    /// <summary>Takes a frame about attestations.</summary>
+    /// <summary>Takes a ticket, a request or a redemption.</summary>
     /// <returns>Null, or why the link has to be closed.</returns>
-    public string? Receive(Link link, Principal? channel, FrameKind kind, ReadOnlySpan<byte> content)
+    public string? Receive(Link link, FrameKind kind, ReadOnlySpan<byte> content)
     {
         var owed = attestations.Owed;
         switch (kind)
@@ -61,10 +61,6 @@ internal sealed class Reattesting(NodeSetup setup, Attestations attestations, Co
                 break;
             case FrameKind.Redemption when content.Length > TicketKey.TicketSize:
                 attestations.Repeat(content[TicketKey.TicketSize..], content[..TicketKey.TicketSize]);
-                break;
-            case FrameKind.Reminder:
-                attestations.Sender = link.Peer.Principal;
-                attestations.Remind(content, channel);
                 break;
             default:
                 return "a frame about attestations is malformed";

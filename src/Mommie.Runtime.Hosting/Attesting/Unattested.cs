@@ -19,6 +19,9 @@ internal sealed class UnattestedMessage(Peer peer, Principal? channel, byte[] co
 
     public Shortfall Shortfall => shortfall;
 
+    /// <summary>Whether it only asks the node to attest its statement again.</summary>
+    public bool IsReminder { get; init; }
+
     /// <summary>Identifies a retransmission.</summary>
     public string Digest { get; } = Convert.ToHexString(SHA256.HashData(content));
 

@@ -80,8 +80,7 @@ internal sealed partial class Node
             case FrameKind.Envelopes or FrameKind.Accepted or FrameKind.Announcement or FrameKind.Question:
                 return Staged(link, kind, content);
             case var _ when attesting is not null && FrameBuffer.IsAboutAttestations(kind):
-                loop.Ready(this);
-                return attesting.Reattesting.Receive(link, ChannelOf(link), kind, content);
+                return attesting.Receive(link, ChannelOf(link), kind, content);
             case var _ when chunks is not null && FrameBuffer.IsAboutChunks(kind):
                 return chunks.Receive(link, kind, content);
             default:

@@ -30,7 +30,7 @@ internal sealed partial class Opener
                 verified.Add(scheme);
                 if (!TryAwait(scheme, text))
                 {
-                    return "too few have attested it";
+                    return Unattested;
                 }
             }
         }

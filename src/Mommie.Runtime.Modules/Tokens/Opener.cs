@@ -14,6 +14,7 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
     public const string EvidenceQuotaFull = "the evidence quota of its issuer is full";
 
     private const string Malformed = "it is no message";
+    private const string Unattested = "too few have attested it";
     private const string Unanswered = "nobody answers for what it cites";
 
     private readonly List<Opened> opened = [];
@@ -40,9 +41,7 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
             : message[0] == Sealer.Single ? ReadSingle(message[1..], channel)
             : message[0] == Sealer.Batch ? ReadBatch(message[1..], channel)
             : Malformed;
-        var waits = refusal is null && lacks.Count > 0;
-        parts.Attestations?.Shortfall = waits ? new([.. lacks], [.. attested]) : null;
-        refusal = waits ? "too few have attested it" : refusal;
+        refusal = NoteShortfall(refusal);
         if (refusal is null)
         {
             opened.RemoveAll(static o => o.IsWitnessed);
@@ -73,14 +72,25 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
     public void Remind(ReadOnlySpan<byte> message, int channel)
     {
         var reader = new ByteReader(message is [Sealer.Single, .. var rest] ? rest : []);
+        var refusal = Malformed;
         if (TryRead(ref reader, out var text, out var list) && text.Issuer != parts.Me)
         {
-            Accept(text, list, text.Issuer == channel, attestsAgain: true);
+            refusal = Accept(text, list, text.Issuer == channel, attestsAgain: true);
         }
+
+        NoteShortfall(refusal);
     }
 
     /// <inheritdoc/>
     public void Dispose() => hash.Dispose();
+
+    // A message waits only if nothing else is wrong with it.
+    private string? NoteShortfall(string? refusal)
+    {
+        var waits = refusal is null && lacks.Count > 0;
+        parts.Attestations?.Shortfall = waits ? new([.. lacks], [.. attested]) : null;
+        return waits ? Unattested : refusal;
+    }
 
     private string? ReadSingle(ReadOnlySpan<byte> message, int channel)
     {
