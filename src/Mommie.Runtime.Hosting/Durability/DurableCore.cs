@@ -58,6 +58,7 @@ internal sealed class DurableCore : INodeCore
         calls = new(core);
         snapshot = new(setup, core, outbound, Guard, calls, parts);
         parts.Add(new QuorumPruning(this));
+        parts.Add(new BodySpecRule(this));
         if (setup.HasRestartStep(setup.Self))
         {
             parts.Add(lives = new(setup, RestartStep, Forget));

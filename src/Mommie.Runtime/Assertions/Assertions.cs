@@ -73,6 +73,8 @@ public sealed class Assertions
     /// <summary>In how many of them the body did something else than its body spec.</summary>
     public long Differing => Interlocked.Read(ref differing);
 
+    internal bool HasHandler => report is not null;
+
     /// <summary>Every run is checked.</summary>
     /// <param name="trace">Where checked transitions are written; nowhere by default.</param>
     /// <param name="maxAlternatives">See <see cref="MaxAlternatives"/>.</param>
@@ -162,13 +164,16 @@ public sealed class Assertions
                 Answers = [.. body.Calls.Answered],
             }
         );
-        if (differences.Count == 0)
+        if (differences.Count > 0)
         {
-            return;
+            Fail(new(place, body.Me, bindings, differences, note));
         }
+    }
 
+    /// <summary>Passes a difference to the handler, or throws it if there is none.</summary>
+    internal void Fail(BodyAssertionException found)
+    {
         Interlocked.Increment(ref differing);
-        var found = new BodyAssertionException(place, body.Me, bindings, differences, note);
         if (report is null)
         {
             throw found;

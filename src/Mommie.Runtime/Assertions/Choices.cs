@@ -19,6 +19,9 @@ public sealed class Choices
     /// <summary>Whether a run may end as soon as it cannot agree any more. The first run goes on: it is what is shown.</summary>
     internal bool IsRetry { get; private set; }
 
+    /// <summary>Whether a run has had more than one possibility.</summary>
+    internal bool IsOpen => path.Count > 0;
+
     /// <summary>Choices that always take the first possibility.</summary>
     public static Choices First => new();
 

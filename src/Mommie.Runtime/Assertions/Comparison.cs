@@ -22,6 +22,20 @@ internal static class Comparison
         return differences;
     }
 
+    /// <summary>Whether <paramref name="known"/> is the statement, or can be weakened and narrowed to it.</summary>
+    internal static bool Implies(Statement known, Statement statement) =>
+        known.Issuer == statement.Issuer
+        && known.Record.Equals(statement.Record)
+        && statement.Verifiers.IsSubsetOf(known.Verifiers)
+        && (
+            statement.Auditors.IsAnyone
+                ? known.Auditors.IsAnyone
+                : known.Auditors.ContainsAll(statement.Auditors.Members)
+        );
+
+    internal static Difference UnknownCitation(IRecord carrier, Statement cited, int line) =>
+        new(DifferenceKind.Citation, carrier.RecordName, "only statements that the node knows", cited.ToString(), line);
+
     private static void CompareVariables(NodeRecorder spec, NodeRecorder body, int line, List<Difference> differences)
     {
         foreach (var (expected, actual) in spec.Variables().Zip(body.Variables()))
@@ -104,32 +118,12 @@ internal static class Comparison
         {
             foreach (var cited in publication.What.Citing.Where(c => !IsKnown(body, c)))
             {
-                differences.Add(
-                    new(
-                        DifferenceKind.Citation,
-                        publication.What.Record.RecordName,
-                        "only statements that the node knows",
-                        cited.ToString(),
-                        line
-                    )
-                );
+                differences.Add(UnknownCitation(publication.What.Record, cited, line));
             }
         }
     }
 
-    // As it stands, or as one that can be weakened and narrowed to it. A body may also cite what it has just published.
+    // A body may also cite what it has just published.
     private static bool IsKnown(NodeRecorder body, Statement statement) =>
-        body
-            .Knowledge.Statements(statement.Record.GetType())
-            .Concat(body.Published)
-            .Any(k =>
-                k.Issuer == statement.Issuer
-                && k.Record.Equals(statement.Record)
-                && statement.Verifiers.IsSubsetOf(k.Verifiers)
-                && (
-                    statement.Auditors.IsAnyone
-                        ? k.Auditors.IsAnyone
-                        : k.Auditors.ContainsAll(statement.Auditors.Members)
-                )
-            );
+        body.Knowledge.Statements(statement.Record.GetType()).Concat(body.Published).Any(k => Implies(k, statement));
 }

@@ -137,9 +137,9 @@ let private isLasting (p: Pattern) =
             | _ -> false)
         |> not)
 
-/// A RETIRE of a node that runs. It uses an index if its pattern fixes the issuer or a field.
-let private retire (env: Env) (p: Pattern) : CsExpr =
-    let table = Member(env.Scope, env.Context.TableName(env.Role, p.Record))
+/// A RETIRE from the tables of `core`. It uses an index if its pattern fixes the issuer or a field.
+let internal retire (core: CsExpr) (env: Env) (p: Pattern) : CsExpr =
+    let table = Member(core, env.Context.TableName(env.Role, p.Record))
 
     let common =
         [
@@ -154,15 +154,39 @@ let private retire (env: Env) (p: Pattern) : CsExpr =
     | issuer, Some(fieldType, key) ->
         Invoke(Member(table, "RetireWith"), [ fieldType ], defaultArg issuer (Word "null") :: key @ common)
 
-/// A statement; nothing where it only concerns ghost variables. `ghosts` are their names.
-let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement list =
+/// The arguments of a PUBLISH in a body spec.
+let internal publishArguments (env: Env) (p: Publish) : CsExpr list =
+    [
+        asPrincipals env p.Verifiers
+        auditors env p.Auditors
+        translate env (TRecord p.RecordType) p.Record
+        CollectionOf(cited p |> List.map (citations env))
+    ]
+
+/// The arguments of an EMIT.
+let internal emitArguments (env: Env) (output: string) (args: Expr list) : CsExpr list =
+    let parameters =
+        env.Context.Program.Nodes
+        |> List.tryFind (fun n -> n.Role = env.Role)
+        |> Option.bind (fun n -> n.Outputs |> List.tryFind (fun o -> o.Name = output))
+        |> Option.map _.Parameters
+        |> Option.defaultValue []
+
+    List.map2 (fun (p: Binder) a -> translate env p.Type a) parameters args
+
+/// A statement whose nested statements are translated by `nested`.
+let internal statementWith
+    (nested: Statement -> CsStatement list)
+    (env: Env)
+    (ghosts: Set<string>)
+    (s: Statement)
+    : CsStatement list =
     let cx = env.Context
     let place = at env s.Span
     let node = env.Scope
     let value (e: Expr) = translate env e.Type e
 
-    let block body =
-        body |> List.collect (statement env ghosts)
+    let block (body: Statement list) : CsStatement list = List.collect nested body
 
     let variable name =
         Member(node, cx.VariableName(env.Role, name))
@@ -237,32 +261,11 @@ let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement 
                         CollectionOf(cited p |> List.map (sent env))
                     ]
             )
-            yield! Watches.after env p
+            yield! Watches.after node env p
         ]
-    | PublishStatement p ->
-        [
-            place
-            Do(
-                call
-                    node
-                    "Publish"
-                    [
-                        asPrincipals env p.Verifiers
-                        auditors env p.Auditors
-                        translate env (TRecord p.RecordType) p.Record
-                        CollectionOf(cited p |> List.map (citations env))
-                    ]
-            )
-        ]
+    | PublishStatement p -> [ place; Do(call node "Publish" (publishArguments env p)) ]
     | Emit(output, args) ->
-        let parameters =
-            cx.Program.Nodes
-            |> List.tryFind (fun n -> n.Role = env.Role)
-            |> Option.bind (fun n -> n.Outputs |> List.tryFind (fun o -> o.Name = output))
-            |> Option.map _.Parameters
-            |> Option.defaultValue []
-
-        let args = List.map2 (fun (p: Binder) a -> translate env p.Type a) parameters args
+        let args = emitArguments env output args
         [ place; Do(call node (cx.OutputName(env.Role, output)) args) ]
     | Assert e ->
         [
@@ -270,7 +273,7 @@ let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement 
             Do(call node "Assert" [ value e; Word(Names.quote (Show.expr cx.Program e)) ])
         ]
     | Annotation _ -> []
-    | Retire p when env.Runs -> [ place; Do(retire env p) ]
+    | Retire p when env.Runs -> [ place; Do(retire node env p) ]
     | Retire p ->
         [
             Comment(
@@ -280,3 +283,7 @@ let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement 
                 + " has nothing to compare"
             )
         ]
+
+/// A statement; nothing where it only concerns ghost variables. `ghosts` are their names.
+let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement list =
+    statementWith (statement env ghosts) env ghosts s

@@ -36,8 +36,8 @@ let combine (values: CsExpr list) : CsExpr =
     | [ one ] -> one
     | several -> TupleValue several
 
-let private start (env: Env) (site: Site) : CsStatement =
-    let until = Member(env.Scope, site.Property)
+let private start (core: CsExpr) (env: Env) (site: Site) : CsStatement =
+    let until = Member(core, site.Property)
     let values = site.Watch.Captured |> List.map (fun (_, e) -> translate env e.Type e)
     let watch = Do(call until "Watch" [ combine values ])
     let failure = env.Context.Fresh("failure", 0)
@@ -56,10 +56,10 @@ let private start (env: Env) (site: Site) : CsStatement =
 
     CsStatement.If(Member(until, "IsEnabled"), [ guarded ], [])
 
-/// The statements that follow a PUBLISH.
-let after (env: Env) (p: Publish) : CsStatement list =
+/// The statements that follow a PUBLISH. `core` tracks the promise.
+let after (core: CsExpr) (env: Env) (p: Publish) : CsStatement list =
     env.Context.Program.Nodes
     |> List.filter (fun n -> p.Until.IsSome && n.Role = env.Role)
     |> List.collect (sitesOf env.Context)
     |> List.filter (fun site -> obj.ReferenceEquals(site.Publish, p))
-    |> List.map (start env)
+    |> List.map (start core env)

@@ -25,32 +25,19 @@ let private matchClass
     (isByHand: bool)
     (t: Transition)
     : CsDeclaration =
-    let variables = Bodies.variables n
-    let ghosts = Bodies.ghosts n
-
-    let assertions: string =
-        if
-            variables
-            |> List.exists (fun v -> cx.VariableName(n.Role, v.Name) = "Assertions")
-        then
-            "((" + cx.Runtime "NodeCore" + ")node).Assertions"
-        else
-            "node.Assertions"
-
-    let body =
+    let body, methods =
         if isByHand then
-            let args = Bodies.triggerBinders t |> List.map (fun b -> Word(cx.Local b.Name))
-
-            [
-                Comment("What the body calls is not seen, so that a failure after it cannot be undone.")
-                Do(Word "node.CannotUndo()")
-                Do(call (Member(Word "node", bodyOf cx n t)) "Run" (Word assertions :: Word "node" :: args))
-            ]
-            |> Collection.guarded cx n rules t
+            let fire, methods = HandWritten.firing cx n t
+            Collection.guarded cx n rules t fire, methods
         else
-            List.collect (Statements.statement env ghosts) t.Body
+            List.collect (Statements.statement env (Bodies.ghosts n)) t.Body, []
 
-    Matches.declaration cx store n t (cx.MatchType(n.Role, t.Name)) (stateOf cx n t) body
+    let declaration =
+        Matches.declaration cx store n t (cx.MatchType(n.Role, t.Name)) (stateOf cx n t) body
+
+    { declaration with
+        Members = declaration.Members @ methods
+    }
 
 /// The code that creates matches: on each arrival, and at startup for transitions that wait for nothing.
 let private triggers (cx: Context) (n: Node) (store: Store) (here: Env) : Arrival list * CsStatement list =
@@ -133,6 +120,7 @@ let internal declarations
         @ Collection.declarations cx n rules
         @ Snapshots.declarations cx n layout (not byHand.IsEmpty)
         @ UntilSites.declarations cx n
+        @ (if byHand.IsEmpty then [] else [ HandWritten.declaration ])
 
     let applicationState = CoreMembers.applicationState cx n
 

@@ -134,10 +134,7 @@ let files (options: Options) (p: Program) : Result<(string * string) list * Diag
     else
         let warnings =
             p.Nodes
-            |> List.collect (fun n ->
-                n.Transitions
-                |> List.filter (isByHand n >> not)
-                |> List.collect (Undoing.warnings p n))
+            |> List.collect (fun n -> List.collect (Undoing.warnings p n) n.Transitions)
             |> List.distinct
 
         [

@@ -41,14 +41,11 @@ let private changesApplication (program: Program) (n: Node) : bool =
         | CallExtern(name, _) -> changing.Contains name
         | _ -> false)
 
-let private application (cx: Context) (n: Node) (hasHandWritten: bool) : CsExpr list =
+let private application (cx: Context) (n: Node) : CsExpr list =
     let externs = Word "externs"
     let each = Word "each"
 
     match readsAndRestores cx.Program with
-    | _ when hasHandWritten && List.isEmpty cx.Program.Externs ->
-        [ call state "SetHandWritten" [ Word "(object?)null" ] ]
-    | _ when hasHandWritten -> [ call state "SetHandWritten" [ externs ] ]
     | _ when not (changesApplication cx.Program n) -> []
     | None -> [ call state "SetApplication" [ externs ] ]
     | Some(reads, restores, t) ->
@@ -58,6 +55,15 @@ let private application (cx: Context) (n: Node) (hasHandWritten: bool) : CsExpr 
             Lambda([ "each"; "value" ], call each (cx.ExternName restores.Name) [ Word "value" ])
 
         [ call state "SetApplication" [ externs; formatOf cx t; read; restore ] ]
+
+let private handWritten (cx: Context) : CsExpr =
+    let externs =
+        if cx.Program.Externs.IsEmpty then
+            "(object?)null"
+        else
+            "externs"
+
+    call state "SetHandWritten" [ Word externs ]
 
 let private variable (cx: Context) (n: Node) (v: Variable) : CsExpr =
     let name = cx.VariableName(n.Role, v.Name)
@@ -155,7 +161,8 @@ let declarations (cx: Context) (n: Node) (layout: Layout) (hasHandWritten: bool)
         List.map (variable cx n) (Bodies.variables n)
         @ List.map (output cx) n.Outputs
         @ List.collect (transition cx n layout) n.Transitions
-        @ application cx n hasHandWritten
+        @ application cx n
+        @ (if hasHandWritten then [ handWritten cx ] else [])
         @ restarts cx n
 
     Declare(Named("var", []), "state", Word "base.DeclareState()")

@@ -74,4 +74,7 @@ internal enum EntryKind : byte
 
     /// <summary>The entries that follow refuse TRUSTED parties in values.</summary>
     Outsiders = 28,
+
+    /// <summary>Whether hand-written bodies follow their body specs in the entries that follow.</summary>
+    BodySpecs = 29,
 }

@@ -32,6 +32,9 @@ internal enum SectionKind : byte
 
     /// <summary>That the node refuses TRUSTED parties in values, and whether its state has one from before.</summary>
     Outsiders = 10,
+
+    /// <summary>Present if hand-written bodies follow their body specs.</summary>
+    BodySpecs = 11,
 }
 
 /// <summary>State of the host with a section of its own in snapshots, and perhaps WAL entries. Called on the event loop.</summary>

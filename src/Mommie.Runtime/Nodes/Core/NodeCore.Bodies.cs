@@ -9,6 +9,18 @@ namespace Mommie.Runtime.Nodes;
 public abstract partial class NodeCore
 {
     private readonly Effects effects;
+    private BodyCitations? bodyCitations;
+
+    /// <summary>Whether the generated code fires hand-written bodies through <see cref="BodyFiring"/>.</summary>
+    internal bool HasBodyFirings { get; set; }
+
+    /// <summary>
+    /// Whether such a firing takes RETIRE, UNTIL and ASSERT from its body spec, and completes its citations. Both change what
+    /// the node holds and sends, so the host clears it to replay entries that were written without.
+    /// </summary>
+    internal bool FollowsBodySpecs { get; set; }
+
+    internal Effects Effects => effects;
 
     /// <summary>Whether the firing that is under way takes a call.</summary>
     internal bool TakesCall { get; set; }
@@ -32,12 +44,14 @@ public abstract partial class NodeCore
 
         // Only hand-written bodies can make up a principal. Generated ones publish through their tables.
         Outsiders?.Require(publication.Record, publication.Record.RecordName);
-        var table = tables[publication.Record.GetType()];
-        var citing = publication
-            .Citing.Select(c => tables.GetValueOrDefault(c.Record.GetType())?.Find(c))
-            .OfType<WireStatement>()
-            .ToList();
-        Publish(table.Make(publication), publication.Record, citing);
+        var statement = WireOf(publication);
+        var citing = FollowsBodySpecs
+            ? (bodyCitations ??= new()).Add(statement, publication)
+            : publication
+                .Citing.Select(c => tables.GetValueOrDefault(c.Record.GetType())?.Find(c))
+                .OfType<WireStatement>()
+                .ToList();
+        Publish(statement, publication.Record, citing);
     }
 
     /// <summary>The body that runs may have done what cannot be undone.</summary>
@@ -57,6 +71,25 @@ public abstract partial class NodeCore
         {
             throw new NodeStoppedException($"ASSERT {text} does not hold at {Me} (line {Line})");
         }
+    }
+
+    internal WireStatement WireOf(Publication publication) => tables[publication.Record.GetType()].Make(publication);
+
+    /// <summary>Resolves the citations of the hand-written body that has just run.</summary>
+    /// <returns>A citation that matches nothing, if there is one.</returns>
+    internal Difference? CompleteCitations(int line)
+    {
+        var unknown = bodyCitations?.Resolve(tables, line);
+        bodyCitations = null;
+        return unknown;
+    }
+
+    /// <summary>Takes back what a failed hand-written body did, whose effects begin at <paramref name="start"/>.</summary>
+    internal void Rewind(int start)
+    {
+        Undo();
+        effects.Truncate(start);
+        bodyCitations = null;
     }
 
     internal void Then(Action effect) => effects.Add(effect);

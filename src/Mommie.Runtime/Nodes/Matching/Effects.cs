@@ -29,6 +29,8 @@ internal sealed class Effects(NodeCore core, INodeHost host)
 
     internal bool HasRetirements => retired.Count > 0;
 
+    internal int Count => count;
+
     internal void Begin(bool isWatched)
     {
         // Anything is left only if a body was undone, or a host threw.
@@ -57,6 +59,29 @@ internal sealed class Effects(NodeCore core, INodeHost host)
     {
         Outputs?.Add(output);
         Append(Kind.Emit, output);
+    }
+
+    /// <summary>The publications and outputs of a hand-written body, whose effects begin at <paramref name="start"/>.</summary>
+    internal IEnumerable<(object Subject, WireStatement? Statement, IReadOnlyList<WireStatement>? Citing)> Since(
+        int start
+    ) => pending.Take(start..count).Select(effect => (effect.Subject, effect.Statement, effect.Citing));
+
+    /// <summary>Appends an effect that <see cref="Since"/> returned. A witness has seen it already.</summary>
+    internal void Reinsert(object subject, WireStatement? statement, IReadOnlyList<WireStatement>? citing)
+    {
+        ref var effect = ref Append(statement is null ? Kind.Emit : Kind.Publish, subject);
+        (effect.Statement, effect.Citing) = (statement, citing);
+    }
+
+    /// <summary>Drops the effects from <paramref name="start"/> on.</summary>
+    internal void Truncate(int start)
+    {
+        if (start < count)
+        {
+            CollectionsMarshal.SetCount(retired, pending[start].RetiredBefore);
+            pending.AsSpan(start..count).Clear();
+            count = start;
+        }
     }
 
     /// <summary>Begins or continues a RETIRE.</summary>

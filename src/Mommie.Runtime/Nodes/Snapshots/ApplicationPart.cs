@@ -26,6 +26,12 @@ internal sealed record ApplicationPart(object? Application, VariablePart? Pair, 
 
     internal static ApplicationPart Stateless { get; } = new(null, null, null);
 
+    /// <summary>
+    /// Whether only hand-written bodies can give the application state. A snapshot without any was then saved with generated
+    /// bodies, which left the application in its initial state.
+    /// </summary>
+    internal bool IsUnchangedByProgram { get; init; }
+
     internal void Write(WireWriter writer, ChunkStore? chunks)
     {
         switch (Application)
@@ -53,7 +59,7 @@ internal sealed record ApplicationPart(object? Application, VariablePart? Pair, 
         reader.TryReadByte(out var kind)
         && ((Kind)kind, Application) switch
         {
-            (Kind.Stateless, null) => true,
+            (Kind.Stateless, _) when Application is null || IsUnchangedByProgram => true,
             (Kind.Snapshotable, ISnapshotable application) => TryLoad(ref reader, Pages(chunks), application),
             (Kind.StandIn, StandIn standIn) => standIn.TryLoadState(ref reader),
             (Kind.Pair, not StandIn) when Pair is not null => Pair.TryLoad(ref reader),

@@ -96,6 +96,7 @@ public sealed class CoreState
     }
 
     /// <summary>Declares that the node has hand-written bodies, whose state the program does not describe.</summary>
+    /// <remarks>It follows <c>SetApplication</c>, so that a snapshot saved with generated bodies still loads.</remarks>
     /// <typeparam name="TExterns">The EXTERN functions.</typeparam>
     /// <param name="externs">The application; null if the program has no EXTERN.</param>
     public void SetHandWritten<TExterns>(TExterns externs)
@@ -104,7 +105,10 @@ public sealed class CoreState
             "its hand-written bodies may have state that the program does not describe: keep that state in the "
             + $"object that implements the EXTERN functions, and let it implement {nameof(ISnapshotable)}";
         var application = Untraced(externs);
-        Application = new(application, Pair: null, application is ISnapshotable ? null : Obstacle);
+        Application = new(application, Application.Pair, application is ISnapshotable ? null : Obstacle)
+        {
+            IsUnchangedByProgram = Application.Application is null,
+        };
     }
 
     // A snapshot is no step of the program, so its calls stay out of traces.

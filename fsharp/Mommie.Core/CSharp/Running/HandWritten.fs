@@ -1,0 +1,105 @@
+/// How a generated node fires a transition whose body is hand-written. Such a body cannot express RETIRE, UNTIL or ASSERT, so
+/// the node takes them from the body spec, which it evaluates on a copy of its variables.
+module internal Mommie.Core.CSharp.Running.HandWritten
+
+open Mommie.Core.Model
+open Mommie.Core.Model.Tree
+open Mommie.Core.CSharp
+open Mommie.Core.CSharp.Tree
+open Mommie.Core.CSharp.Context
+open Mommie.Core.CSharp.Environment
+open Mommie.Core.CSharp.Expressions
+
+[<Literal>]
+let private BodyFiring = "global::Mommie.Runtime.Nodes.Matching.BodyFiring"
+
+let private core: CsExpr = Word "node"
+
+/// The statement of the constructor of a core that has such transitions.
+let declaration: CsStatement = Do(call (Word BodyFiring) "Enable" [ Word "this" ])
+
+let private callsApplication (s: Statement) : bool =
+    match s.Node with
+    | LocalExtern _
+    | CallExtern _ -> true
+    | _ -> false
+
+let private isLeftToSpec (s: Statement) : bool =
+    match s.Node with
+    | Retire _
+    | StatementNode.Assert _ -> true
+    | PublishStatement p -> p.Until.IsSome
+    | _ -> false
+
+/// A statement of the body spec. Its PUBLISH and EMIT only put those of the hand-written body in order.
+let rec private follow (firing: CsExpr) (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement list =
+    let place = Statements.at env s.Span
+
+    match s.Node with
+    | Retire p -> [ place; Do(Statements.retire core env p) ]
+    | PublishStatement p ->
+        let publish = call firing "Publish" (Statements.publishArguments env p)
+
+        match Watches.after core env p with
+        | [] -> [ place; Do publish ]
+        | watches -> [ place; CsStatement.If(publish, watches, []) ]
+    | StatementNode.Emit(output, args) ->
+        let arguments =
+            Statements.emitArguments env output args |> List.map One |> CollectionOf
+
+        [ place; Do(call firing "Emit" [ Word(Names.quote output); arguments ]) ]
+    | _ -> Statements.statementWith (follow firing env ghosts) env ghosts s
+
+let private assertions (cx: Context) (n: Node) : CsExpr =
+    if
+        Bodies.variables n
+        |> List.exists (fun v -> cx.VariableName(n.Role, v.Name) = "Assertions")
+    then
+        Word("((" + cx.Runtime "NodeCore" + ")node).Assertions")
+    else
+        Word "node.Assertions"
+
+/// The body of the match's `Fire`, and the methods that it needs.
+let firing (cx: Context) (n: Node) (t: Transition) : CsStatement list * CsMember list =
+    let recorder = cx.RecorderType n.Role
+    let runBody = cx.Fresh("RunBody", 0)
+    let followSpec = cx.Fresh("FollowSpec", 0)
+    let copy = cx.Fresh("copy", 0)
+    let firing = cx.Fresh("firing", 0)
+
+    let env: Env =
+        { environment cx n.Role copy with
+            Runs = false
+        }
+
+    let flag (name: string) (condition: Statement -> bool) : CsExpr =
+        let holds = Walk.statements t.Body |> Seq.exists condition
+        Word(name + (if holds then ": true" else ": false"))
+
+    let run (target: CsExpr) : CsStatement =
+        let args = Bodies.triggerBinders t |> List.map (fun b -> Word(cx.Local b.Name))
+        Do(call (Member(core, CoreLayout.bodyOf cx n t)) "Run" (assertions cx n :: target :: args))
+
+    let arguments: CsExpr list =
+        [
+            core
+            Member(cx.Helper(cx.TransitionType(n.Role, t.Name)), "Place")
+            flag "callsApplication" callsApplication
+            flag "needsSpec" isLeftToSpec
+            Lambda([], New(Named(recorder, []), [ core ]))
+            Word runBody
+            Word followSpec
+        ]
+
+    let recorded = [ run (Word copy); Do(call (Word copy) "Commit" [ core ]) ]
+    let spec = List.collect (follow (Word firing) env (Bodies.ghosts n)) t.Body
+
+    [ Do(call (Word BodyFiring) "Run" arguments) ],
+    [
+        Method(
+            [],
+            $"private void {runBody}({recorder}? {copy})",
+            [ CsStatement.If(Word $"{copy} is null", [ run core ], recorded) ]
+        )
+        Method([], $"private void {followSpec}({recorder} {copy}, {BodyFiring} {firing})", [ Checked spec ])
+    ]
