@@ -87,7 +87,7 @@ let private bodies =
             "PROGRAM P\nROLE Node N;\nNODE Node IN N {\n  TRANSITION T @@{ f(); @@}\n}"
             "MOM2405",
             "invalid BODY name",
-            "Name a method of the host program, including any namespace: `BODY \"Class.Method\"`.",
+            "The label has the form of a method's name, with any namespace: `BODY \"Class.Method\"`.",
             "PROGRAM P\nROLE Node N;\nNODE Node IN N {\n  TRANSITION T WHERE TRUE BODY \"run it\"\n}"
             "MOM2406",
             "duplicate INIT",

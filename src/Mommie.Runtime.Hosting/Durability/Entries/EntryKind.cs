@@ -75,6 +75,9 @@ internal enum EntryKind : byte
     /// <summary>The entries that follow refuse TRUSTED parties in values.</summary>
     Outsiders = 28,
 
+    /// <summary>Whether hand-written bodies follow their body specs in the entries that follow.</summary>
+    BodySpecs = 29,
+
     /// <summary>In the entries that follow, the INTAKE test covers a statement's other verifiers.</summary>
     Intake = 30,
 }
