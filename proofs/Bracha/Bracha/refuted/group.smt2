@@ -2,215 +2,7 @@
 ; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
-; ==== HANDSHAKE-81a8acc7: Initial, Broadcast
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Initial
-; N <-> N : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Node (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun p.n1 () Principal)
-(declare-fun const.SENDER () Principal)
-(declare-fun type.Initial () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun constant.SENDER () Bool) ; SENDER = n1
-(declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; N <-> N : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (role.Node p))))
-(assert (=> roles (role.Node p.n1)))
-(assert (=> roles (role.Node const.SENDER)))
-(assert (=> roles (distinct type.Initial type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Initial) (= t type.other.1) (= t type.other.2)))))
-(assert (=> constant.SENDER (= const.SENDER p.n1)))
-(assert (=> site (and (role.Node i) (= t type.Initial))))
-(assert (=> site-issuer (= i const.SENDER)))
-(assert (=> verifiers (and (role.Node n) (role.Node n) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Node prover) (role.Node checker)) (and (role.Node checker) (role.Node prover))))))
-(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (role.Node impostor)))))
-(assert (=> negated-claim impersonates))
-; the premises alone: must be sat, or the proof is vacuous
-(check-sat-assuming (roles constant.SENDER site site-issuer verifiers honest.prover honest.checker applies line.authentication.1))
-(reset)
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Initial
-; N <-> N : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Node (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun p.n1 () Principal)
-(declare-fun const.SENDER () Principal)
-(declare-fun type.Initial () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun constant.SENDER () Bool) ; SENDER = n1
-(declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
-(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; N <-> N : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (role.Node p))))
-(assert (=> roles (role.Node p.n1)))
-(assert (=> roles (role.Node const.SENDER)))
-(assert (=> roles (distinct type.Initial type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Initial) (= t type.other.1) (= t type.other.2)))))
-(assert (=> constant.SENDER (= const.SENDER p.n1)))
-(assert (=> site (and (role.Node i) (= t type.Initial))))
-(assert (=> site-issuer (= i const.SENDER)))
-(assert (=> verifiers (and (role.Node n) (role.Node n) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Node prover) (role.Node checker)) (and (role.Node checker) (role.Node prover))))))
-(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (role.Node impostor)))))
-(assert (=> negated-claim impersonates))
-; with the negated claim: unsat is proved, sat is refuted
-(check-sat-assuming (roles constant.SENDER site site-issuer verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))
-
-; ==== HANDSHAKE-54afa4e2: Echo, EchoInitial
-(reset)
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Echo
-; N <-> N : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Node (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun type.Echo () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun site () Bool) ; Echo is published by members of N (transition EchoInitial)
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; N <-> N : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (role.Node p))))
-(assert (=> roles (distinct type.Echo type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Echo) (= t type.other.1) (= t type.other.2)))))
-(assert (=> site (and (role.Node i) (= t type.Echo))))
-(assert (=> verifiers (and (role.Node n) (role.Node n) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Node prover) (role.Node checker)) (and (role.Node checker) (role.Node prover))))))
-(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (role.Node impostor)))))
-(assert (=> negated-claim impersonates))
-; the premises alone: must be sat, or the proof is vacuous
-(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1))
-(reset)
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Echo
-; N <-> N : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Node (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun type.Echo () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun site () Bool) ; Echo is published by members of N (transition EchoInitial)
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; N <-> N : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (role.Node p))))
-(assert (=> roles (distinct type.Echo type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Echo) (= t type.other.1) (= t type.other.2)))))
-(assert (=> site (and (role.Node i) (= t type.Echo))))
-(assert (=> verifiers (and (role.Node n) (role.Node n) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Node prover) (role.Node checker)) (and (role.Node checker) (role.Node prover))))))
-(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (role.Node impostor)))))
-(assert (=> negated-claim impersonates))
-; with the negated claim: unsat is proved, sat is refuted
-(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))
-
 ; ==== COVER-154828bf: Initial, Broadcast
-(reset)
 ; COVER: every pair of an issuer and a verifier of Initial has a line under [Authentication]
 (set-logic UF)
 (declare-sort Principal 0)
@@ -1372,3 +1164,211 @@
 (assert (=> negated-claim (or one-token twice)))
 ; with the negated claim: unsat is proved, sat is refuted
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting negated-claim))
+
+; ==== HANDSHAKE-81a8acc7: Initial, Broadcast
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Initial
+; N <-> N : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Node (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.n1 () Principal)
+(declare-fun const.SENDER () Principal)
+(declare-fun type.Initial () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.SENDER () Bool) ; SENDER = n1
+(declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; N <-> N : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (role.Node p))))
+(assert (=> roles (role.Node p.n1)))
+(assert (=> roles (role.Node const.SENDER)))
+(assert (=> roles (distinct type.Initial type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Initial) (= t type.other.1) (= t type.other.2)))))
+(assert (=> constant.SENDER (= const.SENDER p.n1)))
+(assert (=> site (and (role.Node i) (= t type.Initial))))
+(assert (=> site-issuer (= i const.SENDER)))
+(assert (=> verifiers (and (role.Node n) (role.Node n) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Node prover) (role.Node checker)) (and (role.Node checker) (role.Node prover))))))
+(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (role.Node impostor)))))
+(assert (=> negated-claim impersonates))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles constant.SENDER site site-issuer verifiers honest.prover honest.checker applies line.authentication.1))
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Initial
+; N <-> N : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Node (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.n1 () Principal)
+(declare-fun const.SENDER () Principal)
+(declare-fun type.Initial () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.SENDER () Bool) ; SENDER = n1
+(declare-fun site () Bool) ; Initial is published by members of N (transition Broadcast)
+(declare-fun site-issuer () Bool) ; the transition Broadcast publishes Initial only if its conditions on ME allow it
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; N <-> N : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (role.Node p))))
+(assert (=> roles (role.Node p.n1)))
+(assert (=> roles (role.Node const.SENDER)))
+(assert (=> roles (distinct type.Initial type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Initial) (= t type.other.1) (= t type.other.2)))))
+(assert (=> constant.SENDER (= const.SENDER p.n1)))
+(assert (=> site (and (role.Node i) (= t type.Initial))))
+(assert (=> site-issuer (= i const.SENDER)))
+(assert (=> verifiers (and (role.Node n) (role.Node n) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Node prover) (role.Node checker)) (and (role.Node checker) (role.Node prover))))))
+(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (role.Node impostor)))))
+(assert (=> negated-claim impersonates))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles constant.SENDER site site-issuer verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))
+
+; ==== HANDSHAKE-54afa4e2: Echo, EchoInitial
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Echo
+; N <-> N : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Node (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Echo () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Echo is published by members of N (transition EchoInitial)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; N <-> N : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (role.Node p))))
+(assert (=> roles (distinct type.Echo type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Echo) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Node i) (= t type.Echo))))
+(assert (=> verifiers (and (role.Node n) (role.Node n) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Node prover) (role.Node checker)) (and (role.Node checker) (role.Node prover))))))
+(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (role.Node impostor)))))
+(assert (=> negated-claim impersonates))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1))
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Echo
+; N <-> N : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Node (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Echo () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Echo is published by members of N (transition EchoInitial)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; N <-> N : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (role.Node p))))
+(assert (=> roles (distinct type.Echo type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Echo) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Node i) (= t type.Echo))))
+(assert (=> verifiers (and (role.Node n) (role.Node n) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Node prover) (role.Node checker)) (and (role.Node checker) (role.Node prover))))))
+(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (role.Node impostor)))))
+(assert (=> negated-claim impersonates))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))

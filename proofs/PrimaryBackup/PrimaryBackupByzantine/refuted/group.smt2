@@ -2,123 +2,7 @@
 ; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
-; ==== HANDSHAKE-b711f31a: Order, Assign
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Order
-; R <-> R : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Client (Principal) Bool)
-(declare-fun role.Replica (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun p.r1 () Principal)
-(declare-fun const.PRIMARY () Principal)
-(declare-fun type.Order () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
-(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.2 () Bool) ; R <-> R : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
-(assert (=> roles (role.Replica p.r1)))
-(assert (=> roles (role.Replica const.PRIMARY)))
-(assert (=> roles (distinct type.Order type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1) (= t type.other.2)))))
-(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
-(assert (=> site (and (role.Replica i) (= t type.Order))))
-(assert (=> site-issuer (= i const.PRIMARY)))
-(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Replica prover) (role.Replica checker) (not (or (and (role.Client prover) (role.Replica checker)) (and (role.Replica prover) (role.Client checker))))) (and (role.Replica checker) (role.Replica prover) (not (or (and (role.Client prover) (role.Replica checker)) (and (role.Replica prover) (role.Client checker)) (and (role.Client checker) (role.Replica prover)) (and (role.Replica checker) (role.Client prover)))))))))
-(assert (=> line.authentication.2 (=> impersonates (and (corrupt impostor) (role.Replica impostor)))))
-(assert (=> negated-claim impersonates))
-; the premises alone: must be sat, or the proof is vacuous
-(check-sat-assuming (roles constant.PRIMARY site site-issuer verifiers honest.prover honest.checker applies line.authentication.2))
-(reset)
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Order
-; R <-> R : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Client (Principal) Bool)
-(declare-fun role.Replica (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun p.r1 () Principal)
-(declare-fun const.PRIMARY () Principal)
-(declare-fun type.Order () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
-(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.2 () Bool) ; R <-> R : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
-(assert (=> roles (role.Replica p.r1)))
-(assert (=> roles (role.Replica const.PRIMARY)))
-(assert (=> roles (distinct type.Order type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1) (= t type.other.2)))))
-(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
-(assert (=> site (and (role.Replica i) (= t type.Order))))
-(assert (=> site-issuer (= i const.PRIMARY)))
-(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Replica prover) (role.Replica checker) (not (or (and (role.Client prover) (role.Replica checker)) (and (role.Replica prover) (role.Client checker))))) (and (role.Replica checker) (role.Replica prover) (not (or (and (role.Client prover) (role.Replica checker)) (and (role.Replica prover) (role.Client checker)) (and (role.Client checker) (role.Replica prover)) (and (role.Replica checker) (role.Client prover)))))))))
-(assert (=> line.authentication.2 (=> impersonates (and (corrupt impostor) (role.Replica impostor)))))
-(assert (=> negated-claim impersonates))
-; with the negated claim: unsat is proved, sat is refuted
-(check-sat-assuming (roles constant.PRIMARY site site-issuer verifiers honest.prover honest.checker applies line.authentication.2 negated-claim))
-
 ; ==== COVER-1293e160: Request, Submit
-(reset)
 ; COVER: every pair of an issuer and a verifier of Request has a line under [Authentication]
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2196,3 +2080,119 @@
 (assert (=> negated-claim (or one-token twice)))
 ; with the negated claim: unsat is proved, sat is refuted
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting negated-claim))
+
+; ==== HANDSHAKE-b711f31a: Order, Assign
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Order
+; R <-> R : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Order type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1) (= t type.other.2)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> site-issuer (= i const.PRIMARY)))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Replica prover) (role.Replica checker) (not (or (and (role.Client prover) (role.Replica checker)) (and (role.Replica prover) (role.Client checker))))) (and (role.Replica checker) (role.Replica prover) (not (or (and (role.Client prover) (role.Replica checker)) (and (role.Replica prover) (role.Client checker)) (and (role.Client checker) (role.Replica prover)) (and (role.Replica checker) (role.Client prover)))))))))
+(assert (=> line.authentication.2 (=> impersonates (and (corrupt impostor) (role.Replica impostor)))))
+(assert (=> negated-claim impersonates))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles constant.PRIMARY site site-issuer verifiers honest.prover honest.checker applies line.authentication.2))
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Order
+; R <-> R : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.2 () Bool) ; R <-> R : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Order type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1) (= t type.other.2)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> site-issuer (= i const.PRIMARY)))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Replica prover) (role.Replica checker) (not (or (and (role.Client prover) (role.Replica checker)) (and (role.Replica prover) (role.Client checker))))) (and (role.Replica checker) (role.Replica prover) (not (or (and (role.Client prover) (role.Replica checker)) (and (role.Replica prover) (role.Client checker)) (and (role.Client checker) (role.Replica prover)) (and (role.Replica checker) (role.Client prover)))))))))
+(assert (=> line.authentication.2 (=> impersonates (and (corrupt impostor) (role.Replica impostor)))))
+(assert (=> negated-claim impersonates))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles constant.PRIMARY site site-issuer verifiers honest.prover honest.checker applies line.authentication.2 negated-claim))

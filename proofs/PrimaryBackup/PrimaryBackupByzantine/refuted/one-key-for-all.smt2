@@ -2,211 +2,7 @@
 ; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
-; ==== HANDSHAKE-184ca913: Request, Submit
-; HANDSHAKE: no possibly Byzantine principal holds the key of INBOX-SHA256 with which honest nodes connect for Request
-; C -> R : INBOX-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Client (Principal) Bool)
-(declare-fun role.Replica (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun type.Request () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; C -> R : INBOX-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
-(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
-(assert (=> site (and (role.Client i) (= t type.Request))))
-(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (role.Client prover) (role.Replica checker))))
-(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
-(assert (=> negated-claim impersonates))
-; the premises alone: must be sat, or the proof is vacuous
-(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1))
-(reset)
-; HANDSHAKE: no possibly Byzantine principal holds the key of INBOX-SHA256 with which honest nodes connect for Request
-; C -> R : INBOX-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Client (Principal) Bool)
-(declare-fun role.Replica (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun type.Request () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; C -> R : INBOX-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
-(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
-(assert (=> site (and (role.Client i) (= t type.Request))))
-(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (role.Client prover) (role.Replica checker))))
-(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
-(assert (=> negated-claim impersonates))
-; with the negated claim: unsat is proved, sat is refuted
-(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))
-
-; ==== HANDSHAKE-60da415b: Reply, Execute
-(reset)
-; HANDSHAKE: no possibly Byzantine principal holds the key of INBOX-SHA256 with which honest nodes connect for Reply
-; C -> R : INBOX-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Client (Principal) Bool)
-(declare-fun role.Replica (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun type.Reply () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun slot.c () Principal)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; C -> R : INBOX-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
-(assert (=> roles (distinct type.Reply type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2)))))
-(assert (=> site (and (role.Replica i) (= t type.Reply))))
-(assert (=> site (role.Client slot.c)))
-(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (role.Client prover) (role.Replica checker))))
-(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
-(assert (=> negated-claim impersonates))
-; the premises alone: must be sat, or the proof is vacuous
-(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1))
-(reset)
-; HANDSHAKE: no possibly Byzantine principal holds the key of INBOX-SHA256 with which honest nodes connect for Reply
-; C -> R : INBOX-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Client (Principal) Bool)
-(declare-fun role.Replica (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun type.Reply () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun slot.c () Principal)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; C -> R : INBOX-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
-(assert (=> roles (distinct type.Reply type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2)))))
-(assert (=> site (and (role.Replica i) (= t type.Reply))))
-(assert (=> site (role.Client slot.c)))
-(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (role.Client prover) (role.Replica checker))))
-(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
-(assert (=> negated-claim impersonates))
-; with the negated claim: unsat is proved, sat is refuted
-(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))
-
 ; ==== COVER-16f00db4: Request, Submit
-(reset)
 ; COVER: every pair of an issuer and a verifier of Request has a line under [Authentication]
 (set-logic UF)
 (declare-sort Principal 0)
@@ -2284,3 +2080,207 @@
 (assert (=> negated-claim (or one-token twice)))
 ; with the negated claim: unsat is proved, sat is refuted
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.2 counting negated-claim))
+
+; ==== HANDSHAKE-184ca913: Request, Submit
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of INBOX-SHA256 with which honest nodes connect for Request
+; C -> R : INBOX-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C -> R : INBOX-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (role.Client prover) (role.Replica checker))))
+(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
+(assert (=> negated-claim impersonates))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1))
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of INBOX-SHA256 with which honest nodes connect for Request
+; C -> R : INBOX-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C -> R : INBOX-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (role.Client prover) (role.Replica checker))))
+(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
+(assert (=> negated-claim impersonates))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))
+
+; ==== HANDSHAKE-60da415b: Reply, Execute
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of INBOX-SHA256 with which honest nodes connect for Reply
+; C -> R : INBOX-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C -> R : INBOX-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (role.Client prover) (role.Replica checker))))
+(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
+(assert (=> negated-claim impersonates))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1))
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of INBOX-SHA256 with which honest nodes connect for Reply
+; C -> R : INBOX-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; C -> R : INBOX-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (role.Client prover) (role.Replica checker))))
+(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
+(assert (=> negated-claim impersonates))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))

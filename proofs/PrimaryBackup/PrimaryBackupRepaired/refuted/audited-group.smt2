@@ -2,327 +2,7 @@
 ; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
-; ==== HANDSHAKE-62a549a8: Request, Submit
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Request
-; * <-> * : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Client (Principal) Bool)
-(declare-fun role.Replica (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun type.Request () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; * <-> * : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
-(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
-(assert (=> site (and (role.Client i) (= t type.Request))))
-(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))))))
-(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
-(assert (=> negated-claim impersonates))
-; the premises alone: must be sat, or the proof is vacuous
-(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1))
-(reset)
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Request
-; * <-> * : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Client (Principal) Bool)
-(declare-fun role.Replica (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun type.Request () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; * <-> * : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
-(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
-(assert (=> site (and (role.Client i) (= t type.Request))))
-(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))))))
-(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
-(assert (=> negated-claim impersonates))
-; with the negated claim: unsat is proved, sat is refuted
-(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))
-
-; ==== HANDSHAKE-b5ea74c3: Order, Assign
-(reset)
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Order
-; * <-> * : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Client (Principal) Bool)
-(declare-fun role.Replica (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun p.r1 () Principal)
-(declare-fun const.PRIMARY () Principal)
-(declare-fun type.Order () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
-(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; * <-> * : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
-(assert (=> roles (role.Replica p.r1)))
-(assert (=> roles (role.Replica const.PRIMARY)))
-(assert (=> roles (distinct type.Order type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1) (= t type.other.2)))))
-(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
-(assert (=> site (and (role.Replica i) (= t type.Order))))
-(assert (=> site-issuer (= i const.PRIMARY)))
-(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))))))
-(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
-(assert (=> negated-claim impersonates))
-; the premises alone: must be sat, or the proof is vacuous
-(check-sat-assuming (roles constant.PRIMARY site site-issuer verifiers honest.prover honest.checker applies line.authentication.1))
-(reset)
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Order
-; * <-> * : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Client (Principal) Bool)
-(declare-fun role.Replica (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun p.r1 () Principal)
-(declare-fun const.PRIMARY () Principal)
-(declare-fun type.Order () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
-(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
-(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; * <-> * : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
-(assert (=> roles (role.Replica p.r1)))
-(assert (=> roles (role.Replica const.PRIMARY)))
-(assert (=> roles (distinct type.Order type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1) (= t type.other.2)))))
-(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
-(assert (=> site (and (role.Replica i) (= t type.Order))))
-(assert (=> site-issuer (= i const.PRIMARY)))
-(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))))))
-(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
-(assert (=> negated-claim impersonates))
-; with the negated claim: unsat is proved, sat is refuted
-(check-sat-assuming (roles constant.PRIMARY site site-issuer verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))
-
-; ==== HANDSHAKE-a88d56c8: Reply, Execute
-(reset)
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Reply
-; * <-> * : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Client (Principal) Bool)
-(declare-fun role.Replica (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun type.Reply () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun slot.c () Principal)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; * <-> * : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
-(assert (=> roles (distinct type.Reply type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2)))))
-(assert (=> site (and (role.Replica i) (= t type.Reply))))
-(assert (=> site (role.Client slot.c)))
-(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))))))
-(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
-(assert (=> negated-claim impersonates))
-; the premises alone: must be sat, or the proof is vacuous
-(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1))
-(reset)
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Reply
-; * <-> * : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Client (Principal) Bool)
-(declare-fun role.Replica (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun type.Reply () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun slot.c () Principal)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; * <-> * : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
-(assert (=> roles (distinct type.Reply type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2)))))
-(assert (=> site (and (role.Replica i) (= t type.Reply))))
-(assert (=> site (role.Client slot.c)))
-(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))))))
-(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
-(assert (=> negated-claim impersonates))
-; with the negated claim: unsat is proved, sat is refuted
-(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))
-
 ; ==== COVER-524b1a0e: Request, Submit
-(reset)
 ; COVER: every pair of an issuer and a verifier of Request has a line under [Authentication]
 (set-logic UF)
 (declare-sort Principal 0)
@@ -3130,3 +2810,323 @@
 (assert (=> negated-claim (or one-token twice)))
 ; with the negated claim: unsat is proved, sat is refuted
 (check-sat-assuming (roles site verifiers honest.n given.intended honest.i given.another applies line.authentication.1 counting negated-claim))
+
+; ==== HANDSHAKE-62a549a8: Request, Submit
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Request
+; * <-> * : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; * <-> * : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))))))
+(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
+(assert (=> negated-claim impersonates))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1))
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Request
+; * <-> * : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Request () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Request is published by members of C (transition Submit)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; * <-> * : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Request type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Request) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Client i) (= t type.Request))))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))))))
+(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
+(assert (=> negated-claim impersonates))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))
+
+; ==== HANDSHAKE-b5ea74c3: Order, Assign
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Order
+; * <-> * : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; * <-> * : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Order type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1) (= t type.other.2)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> site-issuer (= i const.PRIMARY)))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))))))
+(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
+(assert (=> negated-claim impersonates))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles constant.PRIMARY site site-issuer verifiers honest.prover honest.checker applies line.authentication.1))
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Order
+; * <-> * : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.r1 () Principal)
+(declare-fun const.PRIMARY () Principal)
+(declare-fun type.Order () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun constant.PRIMARY () Bool) ; PRIMARY = r1
+(declare-fun site () Bool) ; Order is published by members of R (transition Assign)
+(declare-fun site-issuer () Bool) ; the transition Assign publishes Order only if its conditions on ME allow it
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; * <-> * : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (role.Replica p.r1)))
+(assert (=> roles (role.Replica const.PRIMARY)))
+(assert (=> roles (distinct type.Order type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Order) (= t type.other.1) (= t type.other.2)))))
+(assert (=> constant.PRIMARY (= const.PRIMARY p.r1)))
+(assert (=> site (and (role.Replica i) (= t type.Order))))
+(assert (=> site-issuer (= i const.PRIMARY)))
+(assert (=> verifiers (and (role.Replica n) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))))))
+(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
+(assert (=> negated-claim impersonates))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles constant.PRIMARY site site-issuer verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))
+
+; ==== HANDSHAKE-a88d56c8: Reply, Execute
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Reply
+; * <-> * : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; * <-> * : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))))))
+(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
+(assert (=> negated-claim impersonates))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1))
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Reply
+; * <-> * : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Client (Principal) Bool)
+(declare-fun role.Replica (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun type.Reply () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun slot.c () Principal)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun site () Bool) ; Reply is published by members of R (transition Execute)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; * <-> * : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Client p) (role.Replica p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Client p) (role.Replica p)))))
+(assert (=> roles (distinct type.Reply type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Reply) (= t type.other.1) (= t type.other.2)))))
+(assert (=> site (and (role.Replica i) (= t type.Reply))))
+(assert (=> site (role.Client slot.c)))
+(assert (=> verifiers (and (= n slot.c) (or (role.Client n) (role.Replica n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))))))
+(assert (=> line.authentication.1 (=> impersonates (corrupt impostor))))
+(assert (=> negated-claim impersonates))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles site verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))

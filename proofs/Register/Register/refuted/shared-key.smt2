@@ -2,263 +2,7 @@
 ; A script has two answers: its premises alone, then with the negated claim.
 ; obligations.json says whose they are.
 
-; ==== HANDSHAKE-830c0381: Write, Begin
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Write
-; Write: W -> S : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Writer (Principal) Bool)
-(declare-fun role.Reader (Principal) Bool)
-(declare-fun role.Server (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun p.w1 () Principal)
-(declare-fun const.WRITER () Principal)
-(declare-fun type.Write () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun faults.lie.Writer () Bool) ; no member of W lies (FAULTS)
-(declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
-(declare-fun constant.WRITER () Bool) ; WRITER = w1
-(declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; Write: W -> S : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
-(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
-(assert (=> roles (forall ((p Principal)) (not (and (role.Server p) (role.Writer p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Writer p) (role.Reader p) (role.Server p)))))
-(assert (=> roles (role.Writer p.w1)))
-(assert (=> roles (role.Writer const.WRITER)))
-(assert (=> roles (distinct type.Write type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Write) (= t type.other.1) (= t type.other.2)))))
-(assert (=> faults.lie.Writer (forall ((p Principal)) (=> (and (role.Writer p) (corrupt p)) false))))
-(assert (=> faults.lie.Reader (forall ((p Principal)) (=> (and (role.Reader p) (corrupt p)) false))))
-(assert (=> constant.WRITER (= const.WRITER p.w1)))
-(assert (=> site (and (role.Writer i) (= t type.Write))))
-(assert (=> site-issuer (= i const.WRITER)))
-(assert (=> verifiers (and (role.Server n) (or (role.Writer n) (role.Reader n) (role.Server n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Writer prover) (role.Server checker)) (and (role.Writer checker) (role.Server prover) (not (or (and (role.Writer prover) (role.Server checker)) (and (role.Server prover) (role.Writer checker)) (and (role.Writer prover) (role.Reader checker)) (and (role.Reader prover) (role.Server checker)) (and (role.Server prover) (role.Reader checker)))))))))
-(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (or (role.Writer impostor) (role.Server impostor))))))
-(assert (=> negated-claim impersonates))
-; the premises alone: must be sat, or the proof is vacuous
-(check-sat-assuming (roles faults.lie.Writer faults.lie.Reader constant.WRITER site site-issuer verifiers honest.prover honest.checker applies line.authentication.1))
-(reset)
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Write
-; Write: W -> S : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Writer (Principal) Bool)
-(declare-fun role.Reader (Principal) Bool)
-(declare-fun role.Server (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun p.w1 () Principal)
-(declare-fun const.WRITER () Principal)
-(declare-fun type.Write () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun faults.lie.Writer () Bool) ; no member of W lies (FAULTS)
-(declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
-(declare-fun constant.WRITER () Bool) ; WRITER = w1
-(declare-fun site () Bool) ; Write is published by members of W (transition Begin)
-(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; Write: W -> S : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
-(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
-(assert (=> roles (forall ((p Principal)) (not (and (role.Server p) (role.Writer p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Writer p) (role.Reader p) (role.Server p)))))
-(assert (=> roles (role.Writer p.w1)))
-(assert (=> roles (role.Writer const.WRITER)))
-(assert (=> roles (distinct type.Write type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Write) (= t type.other.1) (= t type.other.2)))))
-(assert (=> faults.lie.Writer (forall ((p Principal)) (=> (and (role.Writer p) (corrupt p)) false))))
-(assert (=> faults.lie.Reader (forall ((p Principal)) (=> (and (role.Reader p) (corrupt p)) false))))
-(assert (=> constant.WRITER (= const.WRITER p.w1)))
-(assert (=> site (and (role.Writer i) (= t type.Write))))
-(assert (=> site-issuer (= i const.WRITER)))
-(assert (=> verifiers (and (role.Server n) (or (role.Writer n) (role.Reader n) (role.Server n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Writer prover) (role.Server checker)) (and (role.Writer checker) (role.Server prover) (not (or (and (role.Writer prover) (role.Server checker)) (and (role.Server prover) (role.Writer checker)) (and (role.Writer prover) (role.Reader checker)) (and (role.Reader prover) (role.Server checker)) (and (role.Server prover) (role.Reader checker)))))))))
-(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (or (role.Writer impostor) (role.Server impostor))))))
-(assert (=> negated-claim impersonates))
-; with the negated claim: unsat is proved, sat is refuted
-(check-sat-assuming (roles faults.lie.Writer faults.lie.Reader constant.WRITER site site-issuer verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))
-
-; ==== HANDSHAKE-12ef7fcf: Stored, Store
-(reset)
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Stored
-; Write: W -> S : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Writer (Principal) Bool)
-(declare-fun role.Reader (Principal) Bool)
-(declare-fun role.Server (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun p.w1 () Principal)
-(declare-fun const.WRITER () Principal)
-(declare-fun type.Stored () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun faults.lie.Writer () Bool) ; no member of W lies (FAULTS)
-(declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
-(declare-fun constant.WRITER () Bool) ; WRITER = w1
-(declare-fun site () Bool) ; Stored is published by members of S (transition Store)
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; Write: W -> S : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
-(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
-(assert (=> roles (forall ((p Principal)) (not (and (role.Server p) (role.Writer p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Writer p) (role.Reader p) (role.Server p)))))
-(assert (=> roles (role.Writer p.w1)))
-(assert (=> roles (role.Writer const.WRITER)))
-(assert (=> roles (distinct type.Stored type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Stored) (= t type.other.1) (= t type.other.2)))))
-(assert (=> faults.lie.Writer (forall ((p Principal)) (=> (and (role.Writer p) (corrupt p)) false))))
-(assert (=> faults.lie.Reader (forall ((p Principal)) (=> (and (role.Reader p) (corrupt p)) false))))
-(assert (=> constant.WRITER (= const.WRITER p.w1)))
-(assert (=> site (and (role.Server i) (= t type.Stored))))
-(assert (=> verifiers (and (= n const.WRITER) (or (role.Writer n) (role.Reader n) (role.Server n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Writer prover) (role.Server checker)) (and (role.Writer checker) (role.Server prover) (not (or (and (role.Writer prover) (role.Server checker)) (and (role.Server prover) (role.Writer checker)) (and (role.Writer prover) (role.Reader checker)) (and (role.Reader prover) (role.Server checker)) (and (role.Server prover) (role.Reader checker)))))))))
-(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (or (role.Writer impostor) (role.Server impostor))))))
-(assert (=> negated-claim impersonates))
-; the premises alone: must be sat, or the proof is vacuous
-(check-sat-assuming (roles faults.lie.Writer faults.lie.Reader constant.WRITER site verifiers honest.prover honest.checker applies line.authentication.1))
-(reset)
-; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Stored
-; Write: W -> S : GROUP-HMAC-SHA256
-(set-logic UF)
-(declare-sort Principal 0)
-(declare-sort Group 0)
-(declare-sort RecordType 0)
-(declare-sort Content 0)
-(declare-fun role.Writer (Principal) Bool)
-(declare-fun role.Reader (Principal) Bool)
-(declare-fun role.Server (Principal) Bool)
-(declare-fun corrupt (Principal) Bool)
-(declare-fun p.w1 () Principal)
-(declare-fun const.WRITER () Principal)
-(declare-fun type.Stored () RecordType)
-(declare-fun type.other.1 () RecordType)
-(declare-fun type.other.2 () RecordType)
-(declare-fun published (Principal Group Group RecordType Content) Bool)
-(declare-fun attested (Principal Group Group RecordType Content) Bool)
-(declare-fun in (Principal Group) Bool)
-(declare-fun i () Principal)
-(declare-fun V () Group)
-(declare-fun A () Group)
-(declare-fun t () RecordType)
-(declare-fun content () Content)
-(declare-fun n () Principal)
-(declare-fun prover () Principal)
-(declare-fun checker () Principal)
-(declare-fun impostor () Principal)
-(declare-fun u.1 () RecordType)
-(declare-fun impersonates () Bool)
-(declare-fun roles () Bool) ; the roles of the program
-(declare-fun faults.lie.Writer () Bool) ; no member of W lies (FAULTS)
-(declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
-(declare-fun constant.WRITER () Bool) ; WRITER = w1
-(declare-fun site () Bool) ; Stored is published by members of S (transition Store)
-(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
-(declare-fun honest.prover () Bool) ; prover is honest
-(declare-fun honest.checker () Bool) ; checker is honest
-(declare-fun applies () Bool) ; the lines are the first of their sections to match
-(declare-fun line.authentication.1 () Bool) ; Write: W -> S : GROUP-HMAC-SHA256
-(declare-fun negated-claim () Bool) ; the negated claim
-(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
-(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
-(assert (=> roles (forall ((p Principal)) (not (and (role.Server p) (role.Writer p))))))
-(assert (=> roles (forall ((p Principal)) (or (role.Writer p) (role.Reader p) (role.Server p)))))
-(assert (=> roles (role.Writer p.w1)))
-(assert (=> roles (role.Writer const.WRITER)))
-(assert (=> roles (distinct type.Stored type.other.1 type.other.2)))
-(assert (=> roles (forall ((t RecordType)) (or (= t type.Stored) (= t type.other.1) (= t type.other.2)))))
-(assert (=> faults.lie.Writer (forall ((p Principal)) (=> (and (role.Writer p) (corrupt p)) false))))
-(assert (=> faults.lie.Reader (forall ((p Principal)) (=> (and (role.Reader p) (corrupt p)) false))))
-(assert (=> constant.WRITER (= const.WRITER p.w1)))
-(assert (=> site (and (role.Server i) (= t type.Stored))))
-(assert (=> verifiers (and (= n const.WRITER) (or (role.Writer n) (role.Reader n) (role.Server n)) (not (= n i)))))
-(assert (=> honest.prover (not (corrupt prover))))
-(assert (=> honest.checker (not (corrupt checker))))
-(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Writer prover) (role.Server checker)) (and (role.Writer checker) (role.Server prover) (not (or (and (role.Writer prover) (role.Server checker)) (and (role.Server prover) (role.Writer checker)) (and (role.Writer prover) (role.Reader checker)) (and (role.Reader prover) (role.Server checker)) (and (role.Server prover) (role.Reader checker)))))))))
-(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (or (role.Writer impostor) (role.Server impostor))))))
-(assert (=> negated-claim impersonates))
-; with the negated claim: unsat is proved, sat is refuted
-(check-sat-assuming (roles faults.lie.Writer faults.lie.Reader constant.WRITER site verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))
-
 ; ==== COVER-d9748d6d: Write, Begin
-(reset)
 ; COVER: every pair of an issuer and a verifier of Write has a line under [Authentication]
 (set-logic UF)
 (declare-sort Principal 0)
@@ -4658,3 +4402,259 @@
 (assert (=> negated-claim (or one-token twice)))
 ; with the negated claim: unsat is proved, sat is refuted
 (check-sat-assuming (roles faults.lie.Writer faults.lie.Reader site verifiers honest.n given.intended honest.i given.another applies line.authentication.4 counting negated-claim))
+
+; ==== HANDSHAKE-830c0381: Write, Begin
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Write
+; Write: W -> S : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Writer (Principal) Bool)
+(declare-fun role.Reader (Principal) Bool)
+(declare-fun role.Server (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.w1 () Principal)
+(declare-fun const.WRITER () Principal)
+(declare-fun type.Write () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun faults.lie.Writer () Bool) ; no member of W lies (FAULTS)
+(declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
+(declare-fun constant.WRITER () Bool) ; WRITER = w1
+(declare-fun site () Bool) ; Write is published by members of W (transition Begin)
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; Write: W -> S : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
+(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
+(assert (=> roles (forall ((p Principal)) (not (and (role.Server p) (role.Writer p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Writer p) (role.Reader p) (role.Server p)))))
+(assert (=> roles (role.Writer p.w1)))
+(assert (=> roles (role.Writer const.WRITER)))
+(assert (=> roles (distinct type.Write type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Write) (= t type.other.1) (= t type.other.2)))))
+(assert (=> faults.lie.Writer (forall ((p Principal)) (=> (and (role.Writer p) (corrupt p)) false))))
+(assert (=> faults.lie.Reader (forall ((p Principal)) (=> (and (role.Reader p) (corrupt p)) false))))
+(assert (=> constant.WRITER (= const.WRITER p.w1)))
+(assert (=> site (and (role.Writer i) (= t type.Write))))
+(assert (=> site-issuer (= i const.WRITER)))
+(assert (=> verifiers (and (role.Server n) (or (role.Writer n) (role.Reader n) (role.Server n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Writer prover) (role.Server checker)) (and (role.Writer checker) (role.Server prover) (not (or (and (role.Writer prover) (role.Server checker)) (and (role.Server prover) (role.Writer checker)) (and (role.Writer prover) (role.Reader checker)) (and (role.Reader prover) (role.Server checker)) (and (role.Server prover) (role.Reader checker)))))))))
+(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (or (role.Writer impostor) (role.Server impostor))))))
+(assert (=> negated-claim impersonates))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles faults.lie.Writer faults.lie.Reader constant.WRITER site site-issuer verifiers honest.prover honest.checker applies line.authentication.1))
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Write
+; Write: W -> S : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Writer (Principal) Bool)
+(declare-fun role.Reader (Principal) Bool)
+(declare-fun role.Server (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.w1 () Principal)
+(declare-fun const.WRITER () Principal)
+(declare-fun type.Write () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun faults.lie.Writer () Bool) ; no member of W lies (FAULTS)
+(declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
+(declare-fun constant.WRITER () Bool) ; WRITER = w1
+(declare-fun site () Bool) ; Write is published by members of W (transition Begin)
+(declare-fun site-issuer () Bool) ; the transition Begin publishes Write only if its conditions on ME allow it
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; Write: W -> S : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
+(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
+(assert (=> roles (forall ((p Principal)) (not (and (role.Server p) (role.Writer p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Writer p) (role.Reader p) (role.Server p)))))
+(assert (=> roles (role.Writer p.w1)))
+(assert (=> roles (role.Writer const.WRITER)))
+(assert (=> roles (distinct type.Write type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Write) (= t type.other.1) (= t type.other.2)))))
+(assert (=> faults.lie.Writer (forall ((p Principal)) (=> (and (role.Writer p) (corrupt p)) false))))
+(assert (=> faults.lie.Reader (forall ((p Principal)) (=> (and (role.Reader p) (corrupt p)) false))))
+(assert (=> constant.WRITER (= const.WRITER p.w1)))
+(assert (=> site (and (role.Writer i) (= t type.Write))))
+(assert (=> site-issuer (= i const.WRITER)))
+(assert (=> verifiers (and (role.Server n) (or (role.Writer n) (role.Reader n) (role.Server n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Writer prover) (role.Server checker)) (and (role.Writer checker) (role.Server prover) (not (or (and (role.Writer prover) (role.Server checker)) (and (role.Server prover) (role.Writer checker)) (and (role.Writer prover) (role.Reader checker)) (and (role.Reader prover) (role.Server checker)) (and (role.Server prover) (role.Reader checker)))))))))
+(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (or (role.Writer impostor) (role.Server impostor))))))
+(assert (=> negated-claim impersonates))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles faults.lie.Writer faults.lie.Reader constant.WRITER site site-issuer verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))
+
+; ==== HANDSHAKE-12ef7fcf: Stored, Store
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Stored
+; Write: W -> S : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Writer (Principal) Bool)
+(declare-fun role.Reader (Principal) Bool)
+(declare-fun role.Server (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.w1 () Principal)
+(declare-fun const.WRITER () Principal)
+(declare-fun type.Stored () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun faults.lie.Writer () Bool) ; no member of W lies (FAULTS)
+(declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
+(declare-fun constant.WRITER () Bool) ; WRITER = w1
+(declare-fun site () Bool) ; Stored is published by members of S (transition Store)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; Write: W -> S : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
+(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
+(assert (=> roles (forall ((p Principal)) (not (and (role.Server p) (role.Writer p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Writer p) (role.Reader p) (role.Server p)))))
+(assert (=> roles (role.Writer p.w1)))
+(assert (=> roles (role.Writer const.WRITER)))
+(assert (=> roles (distinct type.Stored type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Stored) (= t type.other.1) (= t type.other.2)))))
+(assert (=> faults.lie.Writer (forall ((p Principal)) (=> (and (role.Writer p) (corrupt p)) false))))
+(assert (=> faults.lie.Reader (forall ((p Principal)) (=> (and (role.Reader p) (corrupt p)) false))))
+(assert (=> constant.WRITER (= const.WRITER p.w1)))
+(assert (=> site (and (role.Server i) (= t type.Stored))))
+(assert (=> verifiers (and (= n const.WRITER) (or (role.Writer n) (role.Reader n) (role.Server n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Writer prover) (role.Server checker)) (and (role.Writer checker) (role.Server prover) (not (or (and (role.Writer prover) (role.Server checker)) (and (role.Server prover) (role.Writer checker)) (and (role.Writer prover) (role.Reader checker)) (and (role.Reader prover) (role.Server checker)) (and (role.Server prover) (role.Reader checker)))))))))
+(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (or (role.Writer impostor) (role.Server impostor))))))
+(assert (=> negated-claim impersonates))
+; the premises alone: must be sat, or the proof is vacuous
+(check-sat-assuming (roles faults.lie.Writer faults.lie.Reader constant.WRITER site verifiers honest.prover honest.checker applies line.authentication.1))
+(reset)
+; HANDSHAKE: no possibly Byzantine principal holds the key of GROUP-HMAC-SHA256 with which honest nodes connect for Stored
+; Write: W -> S : GROUP-HMAC-SHA256
+(set-logic UF)
+(declare-sort Principal 0)
+(declare-sort Group 0)
+(declare-sort RecordType 0)
+(declare-sort Content 0)
+(declare-fun role.Writer (Principal) Bool)
+(declare-fun role.Reader (Principal) Bool)
+(declare-fun role.Server (Principal) Bool)
+(declare-fun corrupt (Principal) Bool)
+(declare-fun p.w1 () Principal)
+(declare-fun const.WRITER () Principal)
+(declare-fun type.Stored () RecordType)
+(declare-fun type.other.1 () RecordType)
+(declare-fun type.other.2 () RecordType)
+(declare-fun published (Principal Group Group RecordType Content) Bool)
+(declare-fun attested (Principal Group Group RecordType Content) Bool)
+(declare-fun in (Principal Group) Bool)
+(declare-fun i () Principal)
+(declare-fun V () Group)
+(declare-fun A () Group)
+(declare-fun t () RecordType)
+(declare-fun content () Content)
+(declare-fun n () Principal)
+(declare-fun prover () Principal)
+(declare-fun checker () Principal)
+(declare-fun impostor () Principal)
+(declare-fun u.1 () RecordType)
+(declare-fun impersonates () Bool)
+(declare-fun roles () Bool) ; the roles of the program
+(declare-fun faults.lie.Writer () Bool) ; no member of W lies (FAULTS)
+(declare-fun faults.lie.Reader () Bool) ; no member of D lies (FAULTS)
+(declare-fun constant.WRITER () Bool) ; WRITER = w1
+(declare-fun site () Bool) ; Stored is published by members of S (transition Store)
+(declare-fun verifiers () Bool) ; only intended verifiers of the site are sent to, and accept
+(declare-fun honest.prover () Bool) ; prover is honest
+(declare-fun honest.checker () Bool) ; checker is honest
+(declare-fun applies () Bool) ; the lines are the first of their sections to match
+(declare-fun line.authentication.1 () Bool) ; Write: W -> S : GROUP-HMAC-SHA256
+(declare-fun negated-claim () Bool) ; the negated claim
+(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Writer p))))))
+(assert (=> roles (forall ((p Principal)) (not (and (role.Reader p) (role.Server p))))))
+(assert (=> roles (forall ((p Principal)) (not (and (role.Server p) (role.Writer p))))))
+(assert (=> roles (forall ((p Principal)) (or (role.Writer p) (role.Reader p) (role.Server p)))))
+(assert (=> roles (role.Writer p.w1)))
+(assert (=> roles (role.Writer const.WRITER)))
+(assert (=> roles (distinct type.Stored type.other.1 type.other.2)))
+(assert (=> roles (forall ((t RecordType)) (or (= t type.Stored) (= t type.other.1) (= t type.other.2)))))
+(assert (=> faults.lie.Writer (forall ((p Principal)) (=> (and (role.Writer p) (corrupt p)) false))))
+(assert (=> faults.lie.Reader (forall ((p Principal)) (=> (and (role.Reader p) (corrupt p)) false))))
+(assert (=> constant.WRITER (= const.WRITER p.w1)))
+(assert (=> site (and (role.Server i) (= t type.Stored))))
+(assert (=> verifiers (and (= n const.WRITER) (or (role.Writer n) (role.Reader n) (role.Server n)) (not (= n i)))))
+(assert (=> honest.prover (not (corrupt prover))))
+(assert (=> honest.checker (not (corrupt checker))))
+(assert (=> applies (and (not (= prover checker)) (or (and (= prover i) (= checker n)) (and (= prover n) (= checker i))) (or (and (role.Writer prover) (role.Server checker)) (and (role.Writer checker) (role.Server prover) (not (or (and (role.Writer prover) (role.Server checker)) (and (role.Server prover) (role.Writer checker)) (and (role.Writer prover) (role.Reader checker)) (and (role.Reader prover) (role.Server checker)) (and (role.Server prover) (role.Reader checker)))))))))
+(assert (=> line.authentication.1 (=> impersonates (and (corrupt impostor) (or (role.Writer impostor) (role.Server impostor))))))
+(assert (=> negated-claim impersonates))
+; with the negated claim: unsat is proved, sat is refuted
+(check-sat-assuming (roles faults.lie.Writer faults.lie.Reader constant.WRITER site verifiers honest.prover honest.checker applies line.authentication.1 negated-claim))
