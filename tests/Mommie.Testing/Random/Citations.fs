@@ -41,8 +41,8 @@ let private carry (choices: Choices) (record: string, receivers: string) (audien
     let cited = choices.Pick [ ""; $" {{{{ n == {number}; }}}}" ]
 
     [
-        optional choices 40 $"RETIRE [ME, _, _] {record};"
-        $"""PUBLISH [ME, {receivers}, NOONE] {record}({choices.Pick [ "0"; number ]}) CITING [_, _, {audience}] Draft{cited};"""
+        optional choices 60 $"RETIRE [ME, _, _] {record};"
+        $"""PUBLISH [ME, {receivers}, NOONE] {record}({choices.Pick [ "0"; "0"; number ]}) CITING [_, _, {audience}] Draft{cited};"""
     ]
     |> String.concat " "
 

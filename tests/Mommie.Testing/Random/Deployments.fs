@@ -115,6 +115,13 @@ let private sections (choices: Choices) (program: Program) (hasNotary: bool) : (
         "Batching", optional 15 $"{route choices program} : 4 / 5ms;"
     ]
 
+/// The first member of a role that may be Byzantine, or else `a_1`.
+let private suspect (program: Program) (named: (string * string) list) : string =
+    let mayLie (role: string) : bool =
+        program.Faults |> List.exists (fun f -> f.Kind.IsByzantine && f.Role = role)
+
+    named |> List.tryFind (snd >> mayLie) |> Option.fold (fun _ -> fst) "a_1"
+
 let private deployment
     (choices: Choices)
     (family: Family)
@@ -136,7 +143,7 @@ let private deployment
         "Constants", values
         "Timeouts", [ for d in program.Durations -> $"{d} = 10s;" ]
         if family.IsCitations then
-            yield! Reliance.sections choices
+            yield! Reliance.sections choices (suspect program named)
         else
             yield! sections choices program (not parties.IsEmpty)
     ]

@@ -61,21 +61,34 @@ let private nonRepudiation (choices: Choices) : string list =
             1, [ "A -> D : ED25519;"; "A -> * : TTP(z);" ]
         ]
 
-let private dissemination (choices: Choices) : string list =
+let private dissemination (choices: Choices) (percent: int) : string list =
     [
         for route, relay in [ "B -> G", "g_1"; "G -> D", "d_1"; "A -> B", "b_1" ] do
             let stage =
-                choices.Pick [ "FLOOD"; "PULL"; $"PULL({relay})"; $"OPTIMISTIC({relay})" ]
+                choices.Weighted [ 1, "FLOOD"; 1, "PULL"; 3, $"PULL({relay})"; 2, $"OPTIMISTIC({relay})" ]
 
-            yield! optional choices 45 $"{route} : {stage} 500ms;"
+            yield! optional choices percent $"{route} : {stage} 500ms;"
     ]
 
-/// The sections of a deployment of a program from `Citations`.
-let sections (choices: Choices) : (string * string list) list =
+let private mixed (choices: Choices) : (string * string list) list =
     [
         "Channels", optional choices 15 (choices.Pick [ "B <-> G : TLS;"; "G -> B : TLS;"; "* <-> * : TLS;" ])
         "Authentication", authentication choices
         "Non-repudiation", nonRepudiation choices
-        "Dissemination", dissemination choices
+        "Dissemination", dissemination choices 45
         "Batching", optional choices 15 "* -> * : 4 / 5ms;"
     ]
+
+/// The sections of a deployment of a program from `Citations`. Half of them have one risk alone, so that a frequent failure
+/// of another does not hide it. `suspect` is a principal that may be Byzantine, if the program has any.
+let sections (choices: Choices) (suspect: string) : (string * string list) list =
+    let signed = "* <-> * : ED25519;"
+
+    choices.Weighted
+        [
+            6, (fun () -> mixed choices)
+            4, (fun () -> [ "Authentication", [ signed ]; "Dissemination", dissemination choices 90 ])
+            1, (fun () -> [ "Authentication", [ $"A -> O : TTP({suspect});"; signed ] ])
+            1, (fun () -> [ "Authentication", [ "z <-> * : HMAC-SHA256;"; "* -> * : TTP(z);" ] ])
+        ]
+        ()
