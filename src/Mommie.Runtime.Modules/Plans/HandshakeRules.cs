@@ -76,9 +76,9 @@ internal sealed class HandshakeRules
                 && !(rule.IsConnectionKey && IsServedByChannel(rule, prover, checker))
         );
 
-    // TLS authenticates both ends of a handshake. But an issuer's citations count only on a channel that is declared from it.
+    // TLS authenticates both ends of a handshake. But an issuer needs a key anyway, to answer for citations that are relayed.
     private bool IsServedByChannel(Rule rule, int prover, int checker) =>
-        HasChannel(prover, checker) || (rule.Entry.Direction == TrustDirection.Backward && HasChannel(checker, prover));
+        rule.Entry.Direction == TrustDirection.Backward && (HasChannel(prover, checker) || HasChannel(checker, prover));
 
     private bool HasChannel(int from, int to) =>
         Array.Exists(channels, channel => channel.From[from] && channel.To[to]);

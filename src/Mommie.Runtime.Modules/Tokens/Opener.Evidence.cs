@@ -41,7 +41,7 @@ internal sealed partial class Opener
     // The log holds what the node has accepted, perhaps under an earlier release that did not ask for transferable evidence.
     private string? Shortcoming(in StatementText text, bool asVerifier, bool byChannel) =>
         asVerifier ? (parts.Rules.IsAuditable(text, parts.Me, verified, byChannel) ? null : "its evidence is missing")
-        : !parts.Rules.Convinces(text, parts.Me, verified) ? "its evidence does not convince this node"
+        : !parts.Rules.Convinces(text, parts.Me, verified) ? Unconvincing
         : !parts.Authenticator.IsRecalling && !parts.Rules.IsTransferable(text, parts.Me, verified)
             ? "its evidence for another auditor is missing"
         : null;

@@ -15,6 +15,7 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
 
     private const string Malformed = "it is no message";
     private const string Unattested = "too few have attested it";
+    private const string Unconvincing = "its evidence does not convince this node";
     private const string Unanswered = "nobody answers for what it cites";
 
     private readonly List<Opened> opened = [];
@@ -114,7 +115,7 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
             }
 
             if (
-                channel < 0
+                !IsAnsweredBy(channel, issuer)
                 && (
                     scheme != parts.Identity(issuer, parts.Me)
                     || !parts.Authenticator.Check(
@@ -131,7 +132,7 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
             }
         }
 
-        return ReadCited(ref reader, count) ?? (reader.IsAtEnd ? null : Malformed);
+        return ReadCited(ref reader, count, channel) ?? (reader.IsAtEnd ? null : Malformed);
     }
 
     // The tokens over the batch come first: they stand for those of the statements in it, which are all of one issuer.
@@ -182,12 +183,12 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
                 return "it is a batch of several issuers";
             }
 
-            if (count > 0 && channel < 0 && !covered.Contains(parts.Identity(issuer, parts.Me)))
+            if (count > 0 && !IsAnsweredBy(channel, issuer) && !covered.Contains(parts.Identity(issuer, parts.Me)))
             {
                 return Unanswered;
             }
 
-            refusal = ReadCited(ref statements, count);
+            refusal = ReadCited(ref statements, count, channel);
             if (refusal is not null)
             {
                 return refusal;
@@ -215,7 +216,7 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
     }
 
     // What the last statement cites; it comes to stand before it.
-    private string? ReadCited(ref ByteReader reader, int count)
+    private string? ReadCited(ref ByteReader reader, int count, int channel)
     {
         if (count == 0)
         {
@@ -239,7 +240,7 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
             var refusal =
                 cited.Issuer == parts.Me
                     ? "it cites a statement of this node itself"
-                    : Audit(cited, list, opened[place].Issuer);
+                    : AuditCited(cited, list, opened[place].Issuer, channel);
             if (refusal is not null)
             {
                 return refusal;
@@ -253,6 +254,24 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
         opened.Add(own);
         return null;
     }
+
+    // A Plain line leaves no evidence. But the issuer can cite its statement to a verifier, which accepts it as it would directly.
+    private string? AuditCited(in StatementText text, in TokenList list, int citer, int channel)
+    {
+        var lacked = lacks.Count;
+        var refusal = Audit(text, list, citer);
+        if (refusal != Unconvincing || text.Issuer != citer || !text.Verifiers.Contains(parts.Me))
+        {
+            return refusal;
+        }
+
+        lacks.RemoveRange(lacked, lacks.Count - lacked);
+        return Verify(text, list, citer == channel);
+    }
+
+    // The carrier's issuer pays for its citations, so no other end of a channel may add any. Earlier releases let it.
+    private bool IsAnsweredBy(int channel, int issuer) =>
+        channel == issuer || (channel >= 0 && parts.Authenticator.IsRecalling);
 
     // A code for this node alone authenticates whatever it is over. What others can check is evidence for each statement, and
     // has to be there for each: over a batch it only shows who answers for it.

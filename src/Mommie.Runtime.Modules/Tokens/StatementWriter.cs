@@ -161,7 +161,9 @@ internal sealed class StatementWriter(NotaryParts parts)
     {
         var read = parts.Read(statement);
         parts.Rules.Needed(read, receiver, needed);
-        if (!parts.Rules.Convinces(read, receiver, needed))
+        var isVerified =
+            read.Verifiers.Contains(receiver) && read.IsAuditor(receiver) && !parts.OlderPeers.Contains(receiver);
+        if (!isVerified && !parts.Rules.Convinces(read, receiver, needed))
         {
             return false;
         }

@@ -13,16 +13,16 @@ internal static class ShrunkLimits
 
     /// <summary>Draws the limits of one run.</summary>
     /// <param name="random">The run's PRNG for limits.</param>
-    /// <param name="shrinksQueues">Whether queues shrink too, which costs a run steps that the program would get.</param>
-    internal static HostLimits Draw(Dice random, bool shrinksQueues)
+    /// <param name="isSevere">Whether to shrink them so far, and the queues too, that the program gets few of the run's steps.</param>
+    internal static HostLimits Draw(Dice random, bool isSevere)
     {
         var caches = None with
         {
-            CacheEntries = 1 << random.Next(4),
+            CacheEntries = (isSevere ? 1 : 8) << random.Next(4),
             KeptBytes = Bytes(random),
-            ContentBytes = Bytes(random),
+            ContentBytes = Bytes(random) * (isSevere ? 1 : 16),
         };
-        return shrinksQueues
+        return isSevere
             ? caches with
             {
                 ConnectionBytes = Bytes(random),

@@ -36,6 +36,43 @@ public sealed class EvidenceTests
         Assert.Null(deployment.Open("r2", whole).Refusal);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_relay_on_a_channel_cannot_add_citations_to_the_message_of_another(bool isBatch)
+    {
+        var deployment = Of([Line(Everybody, Everybody, "ED25519")]);
+        var carrier = Said("c", "r1", Auditors.NoOne);
+        var (one, other) = (Said("c", "r3", Set("r1"), "one"), Said("c", "r3", Set("r1"), "two"));
+        byte[] Sealed(WireStatement cited) =>
+            isBatch ? deployment.SealedTogether([carrier], "r1", cited) : deployment.Sealed(carrier, "r1", cited);
+
+        // The token over the whole follows a batch, and precedes the citations of a single message.
+        var (genuine, changed) = (Sealed(one), Sealed(other));
+        var cut = isBatch ? 0 : deployment.Sealed(carrier, "r1").Length + 2 + 64;
+        byte[] spliced = isBatch ? [.. changed[..^(2 + 2 + 64)], 0, 0] : [.. genuine[..cut], .. changed[cut..]];
+        Assert.Null(deployment.Open("r1", genuine, channel: "r2").Refusal);
+        Assert.Null(deployment.Open("r1", spliced, channel: "c").Refusal);
+        Assert.Equal("nobody answers for what it cites", deployment.Open("r1", spliced, channel: "r2").Refusal);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void An_issuer_cites_to_its_verifier_under_Plain_unless_that_is_of_an_earlier_release(bool isUpgraded)
+    {
+        var deployment = Of([Line(Everybody, Everybody, "Plain")]);
+        deployment["c"].Connected(new("r1"), isUpgraded);
+        var own = Said("c", "r1", Set("r1"));
+        var (refusal, opened) = deployment.Open(
+            "r1",
+            deployment.Sealed(Said("c", "r1", Auditors.NoOne), "r1", own),
+            "c"
+        );
+        Assert.Null(refusal);
+        Assert.Equal(isUpgraded, opened.Contains(new(own, true)));
+    }
+
     [Fact]
     public void A_statement_that_only_its_issuer_verifies_is_signed_for_its_auditors()
     {

@@ -47,6 +47,16 @@ public sealed class AttestedCitationTests
     }
 
     [Fact]
+    public void A_party_that_cites_attests_again_after_two_snapshots()
+    {
+        using var court = new Court(Macs + "[Non-repudiation] A -> * : TTP(k);");
+        court.Call("a", "write 20");
+        Restart(court, isOrderly: true, "k", "k");
+        court.Call("k", "file 1 1");
+        Assert.Equal([1], court.Drafts("j1"));
+    }
+
+    [Fact]
     public void A_cited_statement_is_attested_although_its_issuer_has_retired_it()
     {
         using var court = new Court(Party);

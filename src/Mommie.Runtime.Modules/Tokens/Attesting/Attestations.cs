@@ -39,8 +39,15 @@ public sealed class Attestations
 
     internal AttestationCache Cache { get; }
 
-    /// <summary>The tickets that a snapshot has to save.</summary>
-    internal IEnumerable<(int Attester, string Name, byte[] Ticket)> Tickets => Cache.Tickets(held.Values.ToHashSet());
+    /// <summary>The tickets that a snapshot has to save. It omits old attestations, so a party needs its own for what it holds.</summary>
+    internal IEnumerable<(int Attester, string Name, byte[] Ticket)> Tickets =>
+        Cache
+            .Tickets(held.Values.ToHashSet())
+            .Concat(
+                from name in held.Values
+                where Cache.HasAttested(parts.Me, name) && Cache.TicketOf(parts.Me, name) is null
+                select (parts.Me, name, TicketKey.Issue(name))
+            );
 
     /// <summary>Issues this node's tickets. A host replaces it with one that survives a restart.</summary>
     internal TicketKey TicketKey { get; set; } = new(RandomNumberGenerator.GetBytes(32));
@@ -168,7 +175,7 @@ public sealed class Attestations
     internal void Repeat(ReadOnlySpan<byte> statement, ReadOnlySpan<byte> ticket)
     {
         var name = NameOf(statement);
-        if (Cache.HasAttested(parts.Me, name) || TicketKey.IsValid(name, ticket))
+        if (Cache.HasAttested(parts.Me, name) || TicketKey.IsValid(name, Cache.TicketOf(parts.Me, name) ?? ticket))
         {
             Attest(parts.Codec.Read(statement), again: true);
         }
