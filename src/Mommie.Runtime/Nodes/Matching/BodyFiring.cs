@@ -13,10 +13,8 @@ public sealed class BodyFiring
     private readonly NodeCore core;
     private readonly int start;
     private readonly List<NodeCall> outputs = [];
-    private readonly OrderedDictionary<
-        WireStatement,
-        (IRecord Record, IReadOnlyList<WireStatement> Citing)
-    > published = [];
+    private readonly Dictionary<WireStatement, (IRecord Record, IReadOnlyList<WireStatement> Citing)> published = [];
+    private readonly List<WireStatement> order = [];
     private readonly HashSet<WireStatement> placed = [];
     private int emitted;
     private bool differs;
@@ -31,9 +29,10 @@ public sealed class BodyFiring
             {
                 outputs.Add((NodeCall)subject);
             }
-            else
+            else if (published.TryAdd(statement, ((IRecord)subject, citing!)))
             {
-                published[statement] = ((IRecord)subject, citing!);
+                // Later publications of the statement share its list of citations.
+                order.Add(statement);
             }
         }
     }
@@ -251,9 +250,9 @@ public sealed class BodyFiring
     // What a body does beyond its body spec still happens, unless an assertion has stopped the node.
     private void AppendUnplaced()
     {
-        foreach (var (statement, (record, citing)) in published.Where(p => !placed.Contains(p.Key)))
+        foreach (var statement in order.Where(statement => !placed.Contains(statement)))
         {
-            core.Effects.Reinsert(record, statement, citing);
+            core.Effects.Reinsert(published[statement].Record, statement, published[statement].Citing);
         }
 
         foreach (var output in outputs.Skip(emitted))
