@@ -28,6 +28,10 @@ internal sealed class Court : IDisposable
         NODE Author IN A {
           INPUT write(Int count);
           INPUT plead();
+          INPUT offer(Int n);
+          INPUT remind(Int n);
+          TRANSITION Offer ON offer(k) @@{ PUBLISH [ME, K, A UNION K UNION J] Draft(k); @@}
+          TRANSITION Remind ON remind(k) @@{ PUBLISH [ME, K, NOONE] Referral() CITING [ME, _, K] Draft(k); @@}
           TRANSITION Write ON write(count) @@{ FOREACH (n IN 1 .. count) { PUBLISH [ME, K, J UNION S] Draft(n); } @@}
           TRANSITION Prepare ON plead() @@{ PUBLISH [ME, K UNION { ME }, J UNION S] Draft(0); @@}
           TRANSITION Plead WHEN [ME, ME, J] Draft(0)
@@ -35,7 +39,25 @@ internal sealed class Court : IDisposable
         }
         NODE Clerk IN K {
           INPUT file(Int first, Int last);
+          INPUT dispose(Int n);
+          INPUT amend(Int first, Int last);
+          INPUT discard();
+          INPUT add(Int n);
+          INPUT probe();
           OUTPUT holds(Int n);
+          TRANSITION Dispose ON dispose(k) @@{
+            RETIRE [_, _, _] Draft {{ n == k; }};
+            PUBLISH [ME, J, NOONE] Appeal() CITING [_, _, J] Draft(k);
+          @@}
+          TRANSITION Amend ON amend(first, last) @@{
+            PUBLISH [ME, J, NOONE] Appeal() CITING [_, _, J] Draft(first);
+            RETIRE [_, _, _] Draft;
+            PUBLISH [ME, J, NOONE] Appeal() CITING FORALL i IN first .. last : [_, _, J] Draft(i);
+          @@}
+          TRANSITION Discard ON discard() @@{ RETIRE [_, _, _] Draft; @@}
+          TRANSITION Add ON add(k) @@{ PUBLISH [ME, J, NOONE] Appeal() CITING [_, _, J] Draft(k); @@}
+          TRANSITION Reminded WHEN [_, ME, NOONE] Referral r @@{ @@}
+          TRANSITION Probe ON probe() WHERE !KNOWN [_, _, NOONE] Draft @@{ @@}
           TRANSITION Hold WHEN [_, ME, J] Draft d @@{ EMIT holds(d.n); @@}
           TRANSITION File ON file(first, last) @@{
             RETIRE [ME, _, _] Appeal;

@@ -12,6 +12,15 @@ let roleSets: string list = [ "A"; "B"; "G"; "D"; "O" ]
 let private optional (choices: Choices) (percent: int) (text: string) : string =
     if choices.Chance percent then text else ""
 
+/// A PUBLISH cites what was held when its body began, so a RETIRE may come first.
+let private inAnyOrder (choices: Choices) (publish: string) (retire: string) : string list =
+    if choices.Chance 50 then
+        [ publish; retire ]
+    else
+        [ retire; publish ]
+
+let private retireDraft: string = "RETIRE [_, _, _] Draft {{ n == d.n; }};"
+
 let private faults (choices: Choices) (hasChiefs: bool) : string =
     let clauses =
         [
@@ -62,8 +71,13 @@ let private alpha (choices: Choices) (audience: string) (hasChiefs: bool) : stri
         "written <- written + 6; @@}"
         if citesOwn then
             $"TRANSITION Own WHEN [ME, ME, {audience}] Draft d @@{{"
-            carry choices ("Appeal", "G") audience "d.n"
-            optional choices 70 "RETIRE [ME, _, _] Draft {{ n == d.n; }};"
+
+            yield!
+                inAnyOrder
+                    choices
+                    (carry choices ("Appeal", "G") audience "d.n")
+                    (optional choices 70 "RETIRE [ME, _, _] Draft {{ n == d.n; }};")
+
             "@@}"
         "}"
     ]
@@ -73,14 +87,18 @@ let private holder (choices: Choices) (slot: string) (carrier: string * string) 
     [
         if choices.Chance 60 then
             $"TRANSITION Pass WHEN [a A == 1, {slot}, {audience}] Draft d @@{{"
-            carry choices carrier audience "d.n"
-            optional choices 20 "RETIRE [_, _, _] Draft {{ n == d.n; }};"
+            yield! inAnyOrder choices (carry choices carrier audience "d.n") (optional choices 35 retireDraft)
             "@@}"
         else
             "INPUT pass();"
             "TRANSITION Pass ON pass() @@{"
-            carry choices carrier audience "1"
+
+            yield!
+                inAnyOrder choices (carry choices carrier audience "1") (optional choices 20 "RETIRE [_, _, _] Draft;")
+
             "@@}"
+        // A test of absence makes the node keep its retired Drafts.
+        optional choices 25 "INPUT probe(); TRANSITION Probe ON probe() WHERE !KNOWN [_, _, NOONE] Draft @@{ @@}"
     ]
 
 let private reader (choices: Choices) (record: string) : string =

@@ -28,7 +28,9 @@ internal sealed class BodyCitations
         {
             var (record, citing) = published[carrier];
             var found = tables.TryGetValue(cited.Record.GetType(), out var table) ? Find(table, cited) : [];
-            citing.AddRange(found.Where(statement => added.Add((carrier, statement))));
+
+            // A body sees the retired statements that a table keeps for tests of absence. They have no evidence to send.
+            citing.AddRange(found.Where(statement => !table!.IsRetired(statement) && added.Add((carrier, statement))));
             if (found.Count == 0)
             {
                 unknown ??= Comparison.UnknownCitation(record, cited, line);
@@ -41,7 +43,7 @@ internal sealed class BodyCitations
     // A token covers a statement as it was issued, so a narrower citation is sent as the statements that imply it.
     private List<WireStatement> Find(StatementTable table, Statement cited)
     {
-        if (table.Find(cited) is { } exact)
+        if (table.Find(cited) is { } exact && !table.IsRetired(exact))
         {
             return [exact];
         }

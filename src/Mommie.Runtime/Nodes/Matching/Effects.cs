@@ -10,8 +10,10 @@ internal sealed class Effects(NodeCore core, INodeHost host)
 {
     // The statements of all pending RETIREs, each of which has a run of them.
     private readonly List<ArrivalOrder.Slot> retired = [];
+    private readonly List<WireStatement> postponed = [];
     private Effect[] pending = new Effect[2];
     private int count;
+    private bool citesLater;
 
     private enum Kind
     {
@@ -99,8 +101,25 @@ internal sealed class Effects(NodeCore core, INodeHost host)
     /// <summary>Frees the evidence for a statement of another node, between firings.</summary>
     internal void Release(WireStatement statement) => host.Retire(statement);
 
+    /// <summary>Tells the host that a statement is retired, as soon as no later PUBLISH of the firing can cite it.</summary>
+    internal void Retired(WireStatement statement)
+    {
+        // A PUBLISH cites what was held when the body began, and the host would forget its evidence. The node's own evidence can
+        // be made again. Logs of formats 1 and 2 have a fingerprint of the old order.
+        if (citesLater && statement.Issuer != core.Me && core.Rules.IndexesRetire)
+        {
+            postponed.Add(statement);
+        }
+        else
+        {
+            host.Retire(statement);
+        }
+    }
+
     internal void Carry()
     {
+        var lastCiting = HasRetirements ? Array.FindLastIndex(pending, count - 1, static e => e.Citing?.Count > 0) : -1;
+
         // A statement taken in only makes matches: no effect adds another.
         for (var i = 0; i < count; i++)
         {
@@ -114,10 +133,11 @@ internal sealed class Effects(NodeCore core, INodeHost host)
                     host.Publish(effect.Statement, effect.Citing!);
                     break;
                 case Kind.Retire:
+                    citesLater = i < lastCiting;
                     var end = i + 1 < count ? pending[i + 1].RetiredBefore : retired.Count;
                     Unsafe
                         .As<StatementTable>(effect.Subject)
-                        .Remove(CollectionsMarshal.AsSpan(retired)[effect.RetiredBefore..end], host);
+                        .Remove(CollectionsMarshal.AsSpan(retired)[effect.RetiredBefore..end]);
                     break;
                 case Kind.Emit:
                     host.Emit((NodeCall)effect.Subject);
@@ -126,6 +146,11 @@ internal sealed class Effects(NodeCore core, INodeHost host)
                     ((Action)effect.Subject)();
                     break;
             }
+        }
+
+        foreach (var statement in postponed)
+        {
+            host.Retire(statement);
         }
 
         Discard();
@@ -152,6 +177,7 @@ internal sealed class Effects(NodeCore core, INodeHost host)
         }
 
         retired.Clear();
+        postponed.Clear();
     }
 
     private struct Effect

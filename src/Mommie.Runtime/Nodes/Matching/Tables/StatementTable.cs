@@ -52,9 +52,12 @@ public abstract class StatementTable
     internal abstract void TakeOwn(WireStatement statement, IRecord record);
 
     /// <summary>Removes what a RETIRE has matched, and tells the host of each statement.</summary>
-    internal abstract void Remove(ReadOnlySpan<ArrivalOrder.Slot> retired, INodeHost host);
+    internal abstract void Remove(ReadOnlySpan<ArrivalOrder.Slot> retired);
 
     internal abstract WireStatement? Find(Statement statement);
+
+    /// <summary>Whether the table keeps a statement that the node has retired.</summary>
+    internal abstract bool IsRetired(WireStatement statement);
 
     internal abstract ReadOnlyMemory<byte> Field(ReadOnlyMemory<byte> record, int field);
 }

@@ -57,7 +57,7 @@ public sealed partial class StatementTable<TRecord>
     /// <param name="condition">The pattern, on one statement.</param>
     /// <returns>The statements as they travel.</returns>
     public IEnumerable<WireStatement> Cited(Func<Said<TRecord>, bool> condition) =>
-        All.Where(s => core.Satisfies(condition, s)).Select(s => s.Wire);
+        All.Where(s => !s.IsRetired && core.Satisfies(condition, s)).Select(s => s.Wire);
 
     /// <summary>The statements held that satisfy a CITING pattern, looked for among those that say one value.</summary>
     /// <typeparam name="TKey">The type of the field.</typeparam>
@@ -77,7 +77,7 @@ public sealed partial class StatementTable<TRecord>
         var cited = default(Bucket<WireStatement>);
         foreach (var held in With(field, read, value))
         {
-            if (core.Satisfies(condition, held))
+            if (!held.IsRetired && core.Satisfies(condition, held))
             {
                 cited.Add(held.Wire);
             }
@@ -92,6 +92,9 @@ public sealed partial class StatementTable<TRecord>
         var entry = statements.EntryOf(wire);
         return (statements.TallyOf(entry)?.Contains(wire) ?? statements.Find(wire, entry) is not null) ? wire : null;
     }
+
+    internal override bool IsRetired(WireStatement statement) =>
+        KeepsRetired && statements.Find(statement, statements.EntryOf(statement)) is { IsRetired: true };
 
     private Index<Held<TRecord>, TKey> IndexByField<TKey>(Func<TRecord, TKey> read)
         where TKey : notnull

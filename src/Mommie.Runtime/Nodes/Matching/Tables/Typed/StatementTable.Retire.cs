@@ -117,7 +117,7 @@ public sealed partial class StatementTable<TRecord>
 
     internal override void DropFormat1Filters() => filters = null;
 
-    internal override void Remove(ReadOnlySpan<ArrivalOrder.Slot> retired, INodeHost host)
+    internal override void Remove(ReadOnlySpan<ArrivalOrder.Slot> retired)
     {
         foreach (var slot in retired)
         {
@@ -126,7 +126,7 @@ public sealed partial class StatementTable<TRecord>
                 Remove(held);
             }
 
-            host.Retire(WireOf(slot));
+            core.Effects.Retired(WireOf(slot));
         }
     }
 
