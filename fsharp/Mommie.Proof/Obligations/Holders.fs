@@ -33,6 +33,8 @@ type private Evidence =
         Foreign: Formula
         /// that it is the auditor's because a Byzantine issuer names a bystander
         Named: Formula
+        /// that the holder's line has only signatures that this line has too: what convinced the holder convinces the auditor
+        SignedAlike: Formula
     }
 
 /// If the holder and the auditor have the same line, the token that convinced the holder convinces the auditor, by
@@ -56,6 +58,22 @@ let private evidence (ctx: Context) (site: Site) : Evidence list =
             conj [ isUsed; isOther; hasLine; disj [ isIntended; corrupt issuer ] ],
             conj [ isUsed; isOther; neg hasLine; neg isIntended; corrupt issuer ]
 
+    let signedAlike (line: Line) (uses: Use list) : Formula =
+        let isShared (u: Use) : bool =
+            Trust.keying u.Mechanism = Some Trust.Keying.Signature
+            && List.exists (sameMechanism u) uses
+
+        disj
+            [
+                for l, held in ctx.Deployment.NonRepudiation do
+                    if
+                        line.Kind = LineKind.NonRepudiation
+                        && concerns ctx site l
+                        && List.forall isShared held
+                    then
+                        isFirst own l issuer holder claimed.Type
+            ]
+
     [
         for line, uses, isUsed in Authenticity.evidenceLines ctx site issuer auditor verifier claimed.Type do
             let foreign, named = conditions line isUsed
@@ -69,6 +87,7 @@ let private evidence (ctx: Context) (site: Site) : Evidence list =
                         IsFirst = index = 0
                         Foreign = foreign
                         Named = named
+                        SignedAlike = signedAlike line uses
                     }
     ]
 
@@ -202,7 +221,7 @@ let private byToken (ctx: Context) (site: Site) (e: Evidence) : Obligation list 
                 ]
         }
 
-    match disj [ e.Foreign; conj [ e.Named; mayConvinceHolder ] ] with
+    match disj [ conj [ e.Foreign; neg e.SignedAlike ]; conj [ e.Named; mayConvinceHolder ] ] with
     | False -> []
     | condition ->
         let o =

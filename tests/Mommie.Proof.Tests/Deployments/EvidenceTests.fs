@@ -59,6 +59,18 @@ let private holders: Test list =
         holds "an honest issuer names only its signed verifiers" "B BYZANTINE;" "S -> B : RSA;" own []
         holds "the signature that convinced the holder convinces the next" "S BYZANTINE;" "S -> B : RSA;" "" []
 
+        for signature, isRefuted in [ "RSA", false; "ED25519", true ] do
+            test $"a MAC beside {signature} matters only if the holder has another signature" {
+                let lines = $"{own} S -> U : {signature}, HMAC-SHA256;"
+                let text = $"[Authentication] * <-> * : HMAC-SHA256; [Non-repudiation] {lines}"
+                let r = verify (invoicing "S BYZANTINE;" "Broker IN K") text
+
+                let byHolder =
+                    r.Obligations |> List.filter _.Claim.Contains("an honest auditor has accepted")
+
+                Expect.equal (byHolder |> List.exists _.Verdict.IsRefuted) isRefuted (describe r)
+            }
+
         expects
             "the only Byzantine node is the other line's auditor"
             ((invoicing "U BYZANTINE;" "Broker IN K").Replace("FAULTS", "ASSUME COUNT(U) == 1; FAULTS"))

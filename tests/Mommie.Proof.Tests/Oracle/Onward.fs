@@ -49,6 +49,16 @@ let private judgeLine
 
     let isAsked = cites && not (liars.Contains h)
 
+    // Whichever signature convinced the holder, the auditor's line takes it.
+    let isSignedAlike =
+        l.Kind = LineKind.NonRepudiation
+        && w.Evidence i h s.Record
+           |> Option.exists (fun (_, held) ->
+               held
+               |> List.forall (fun u ->
+                   Mommie.Proof.Trust.keying u.Mechanism = Some Mommie.Proof.Trust.Keying.Signature
+                   && List.exists (sameMechanism u) uses))
+
     [
         for k, u in List.indexed uses do
             let checks (n: string) : bool = canAudit w u l i n
@@ -74,7 +84,7 @@ let private judgeLine
 
                 let arrives = (checks h && checks a) || (liars.IsEmpty && (k > 0 || checks a))
 
-                if isAsked && isAccepted && not arrives then
+                if isAsked && isAccepted && not arrives && not isSignedAlike then
                     "AUDIT-TRANSFER"
     ]
 
