@@ -155,7 +155,7 @@ type Exploration private (written: Syntax.Tree.Program, program: Program, model:
         let opened (written: Syntax.Tree.Program) (program: Program) (chosen: Model, run: Trace.Trace option) =
             let crashes = run |> Option.exists (_.Steps >> List.exists _.Kind.IsCrash)
 
-            Stepper.Stepper.Of(program, chosen, crashes)
+            Stepper.Stepper.Of(Model.Outputs.recordAll program, chosen, crashes)
             |> Result.bind (fun stepper ->
                 if Option.forall stepper.Follow run then
                     Ok(Exploration(written, program, chosen, stepper))
@@ -222,7 +222,16 @@ type Exploration private (written: Syntax.Tree.Program, program: Program, model:
             match Syntax.Parser.parseExpression "expression" text with
             | Some e, _ ->
                 Typing.Check.inModel written model e
-                |> Result.map (fun typed -> [ stepper.Evaluate typed ], Seq.empty)
+                |> Result.bind (fun typed ->
+                    if (Model.Outputs.unrecorded [ typed ] (Model.Outputs.recordAll program)).IsEmpty then
+                        Ok([ stepper.Evaluate typed ], Seq.empty)
+                    else
+                        Error
+                            [
+                                refusal
+                                    "no claim of the program reads this OUTPUT, so the run does not keep it"
+                                    "The steps of the run show each EMIT."
+                            ])
             | None, problems -> Error problems)
 
     /// The variables of the honest nodes.

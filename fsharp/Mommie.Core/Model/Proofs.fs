@@ -13,6 +13,10 @@ let History = "HISTORY"
 [<Literal>]
 let NoHistory = "NOHISTORY"
 
+/// The name of the variable that says whether a node has run its INIT since it last started.
+[<Literal>]
+let Started = "STARTED"
+
 /// The type of a history. A `CallReads` whose first argument has it gives the EXTERN's result at that history; if the call
 /// itself has this type, it gives the history after the call.
 let historyType: Type = TOpaque History

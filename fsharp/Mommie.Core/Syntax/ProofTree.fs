@@ -4,12 +4,24 @@ module Mommie.Core.Syntax.ProofTree
 open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
 
-/// A transition, a PROCEDURE or INIT, and perhaps the name of a FOREACH in it: `Lead`, `applyUpTo.e`.
-type Site = { Owner: Name; Loop: Name option }
+/// A transition, a PROCEDURE or INIT, and perhaps the name of a FOREACH in it: `Lead`, `applyUpTo.e`. Or `EMIT done`.
+type Site =
+    {
+        Owner: Name
+        Loop: Name option
+        /// the owner is an OUTPUT, and the site is each EMIT of it
+        IsEmit: bool
+    }
+
+/// The name of the site that stands for each EMIT of an OUTPUT.
+let emitSite (output: string) : string = "EMIT " + output
 
 /// The site as it is written.
 let siteName (site: Site) : string =
-    site.Owner.Text + (site.Loop |> Option.fold (fun _ loop -> "." + loop.Text) "")
+    if site.IsEmit then
+        emitSite site.Owner.Text
+    else
+        site.Owner.Text + (site.Loop |> Option.fold (fun _ loop -> "." + loop.Text) "")
 
 /// `GHOST VAR T x <- e;`
 type Ghost =

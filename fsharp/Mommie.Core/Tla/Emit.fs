@@ -62,7 +62,7 @@ let private shape (plan: Plan.Plan) =
              | Plan.Answer.Interpreted -> 3
              | Plan.Answer.Choice -> 4))
 
-    plan.LeftOut,
+    (plan.LeftOut, Outputs.recorded plan.Program),
     plan.Crashes,
     (plan.Model.Opening |> Option.map (fun _ -> plan.Model.Name)),
     plan.Program.Restarts.IsEmpty,

@@ -329,10 +329,19 @@ let internal context (symbols: Symbols) (reporter: Reporter) : Context =
         Proving = Proving()
     }
 
+/// Reports each `ORDER(p.output)` whose value would depend on the order in which a FOREACH visits a set.
+let internal refuseUnordered (ctx: Context) (typed: M.Program) : unit =
+    for read, loop in Outputs.unordered typed do
+        Diagnostic.error "MOM2111" read.Span "this OUTPUT has no order: a FOREACH over a set emits it"
+        |> Diagnostic.withRelated loop.Span "nodes may run this loop in any order"
+        |> Diagnostic.withMend "Drop ORDER to get the set of what was emitted, or loop over a SEQ."
+        |> report ctx
+
 let private checkWith (reporter: Reporter) (p: S.Program) =
     let symbols, nodes = Declarations.symbols reporter p
     let ctx = context symbols reporter
     let typed = program ctx p nodes
+    refuseUnordered ctx typed
 
     if not (Seq.exists Diagnostic.isError ctx.Diagnostics) then
         List.iter (report ctx) (Durability.warnings typed)

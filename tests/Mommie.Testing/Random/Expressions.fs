@@ -68,6 +68,12 @@ let private nodeVariables (scope: Scope) : Named list =
             for role, declared in scope.Schema.Nodes do
                 if scope.May Right.Global && name.StartsWith 'n' && t = TRole role then
                     for variable, variableType in declared -> $"{name}.{variable}", variableType
+
+                    if scope.Choices.ReadsOutputs then
+                        yield $"{name}.notify", TSet TBool
+
+                    if scope.Choices.OrdersOutputs then
+                        yield $"ORDER({name}.notify)", TSeq TBool
     ]
 
 /// The names and field selections in scope, repeated by weight.

@@ -159,6 +159,12 @@ let rec private statement (scope: Scope) (nesting: int) (form: StatementForm) : 
         $"FOREACH ({name} IN {source}) {{ {block (bind [ name, t ] (enter Position.Loop scope)) (nesting + 1)} }}",
         scope
     | StatementForm.Publish -> publish scope (choices.Pick scope.Schema.Records), scope
+    | StatementForm.Emit when
+        choices.OrdersOutputs
+        && scope.Within
+           |> List.exists (fun position -> position.IsLoop || position.IsProcedure)
+        ->
+        assignment scope, scope
     | StatementForm.Emit -> $"EMIT notify({value Position.Emit scope TBool});", scope
     | StatementForm.Assert ->
         let escape = if choices.Asserts then "" else " || TRUE"
@@ -192,7 +198,9 @@ and private block (scope: Scope) (nesting: int) : string =
     let forms =
         every<StatementForm>()
         |> List.filter (fun form -> nesting < 2 || not (form.IsIf || form.IsForEach))
-        |> List.map (fun form -> weight form * choices.Taste form + (if form.IsAssign then 4 else 0), form)
+        |> List.map (fun form ->
+            let isFavoured = form.IsAssign || form.IsEmit && choices.ReadsOutputs
+            weight form * choices.Taste form + (if isFavoured then 4 else 0), form)
 
     required scope nesting
     @ List.init (1 + choices.Below 2) (fun _ -> choices.Weighted forms)

@@ -84,6 +84,12 @@ type Choices(seed: int) =
     /// Whether `Risks` is ever true for this kind.
     member _.MayRisk(kind: ErrorKind) : bool = risks.Contains kind
 
+    /// Whether claims read the OUTPUT.
+    member val ReadsOutputs: bool = seed % 4 = 3
+
+    /// Whether they read its order too. Nothing is then emitted in a loop, or in a PROCEDURE that one may call.
+    member val OrdersOutputs: bool = seed % 8 = 7
+
     /// Whether an ASSERT may fail.
     member val Asserts: bool = random.Next 10 = 0
 

@@ -23,8 +23,9 @@ let private keywords =
 let escape (name: string) =
     if keywords.Contains name then "@" + name else name
 
-/// `x'` reads as `xPrime`.
-let private plain (name: string) = name.Replace("'", "Prime")
+/// `x'` reads as `xPrime`. Only the names that `Outputs` makes up have spaces.
+let private plain (name: string) =
+    name.Replace("'", "Prime").Replace(' ', '_')
 
 /// The first letter in upper case, as C# writes members.
 let pascal (name: string) =

@@ -63,6 +63,12 @@ let unprunedQuorums (p: Program) : (Transition * Pattern) list =
 /// The files by name, ready to write, and warnings (MOM5105); line ends are `\n`. Errors: MOM5101, something cannot run at a node; MOM5102,
 /// the namespace is none.
 let files (options: Options) (p: Program) : Result<(string * string) list * Diagnostic list, Diagnostic list> =
+    let p =
+        if options.Simulates then
+            Mommie.Core.Model.Outputs.record (p.Properties |> List.filter _.IsInvariant |> List.map _.Formula) p
+        else
+            p
+
     let ghosts: Set<string * string> =
         set
             [

@@ -491,13 +491,26 @@ let internal layOut
             else
                 IssuerSets.inProperty written p)
 
+    let checkedProperties =
+        program.Properties
+        |> List.filter (fun (p: Property) -> List.contains p.Name model.Check)
+
+    let invariants, temporal =
+        match live with
+        | None -> checkedProperties |> List.partition _.IsInvariant
+        | Some p -> [], [ p ]
+
     let program =
-        Restarts.inModel
-            model
-            (if given.Records then
-                 Returned.record program model
-             else
-                 program)
+        (if given.Records then
+             Returned.record program model
+         else
+             program)
+        |> Outputs.record (
+            List.map (fun (p: Property) -> p.Formula) (invariants @ Option.toList live)
+            @ model.GlobalBounds
+            @ Walk.openingExprs model
+        )
+        |> Restarts.inModel model
 
     let definitions = model.Externs |> List.map (fun d -> d.Name, d) |> Map.ofList
 
@@ -516,15 +529,6 @@ let internal layOut
         | None, _, _ -> Choice
 
     let answers = program.Externs |> List.map (fun e -> e.Name, answer e) |> Map.ofList
-
-    let checkedProperties =
-        program.Properties
-        |> List.filter (fun (p: Property) -> List.contains p.Name model.Check)
-
-    let invariants, temporal =
-        match live with
-        | None -> checkedProperties |> List.partition _.IsInvariant
-        | Some p -> [], [ p ]
 
     // Where nothing is checked, nothing would be left.
     let program, leftOut =

@@ -117,7 +117,7 @@ and private at (program: Program) (level: int) (e: Expr) : string =
     | OpaqueAtom(_, n)
     | Local n
     | Variable n -> n
-    | NodeVariable(p, _, v) -> tight p + "." + v
+    | NodeVariable(p, _, v) -> Mommie.Core.Model.Outputs.spell (tight p) v
     | CallFunction(f, es)
     | CallNodeFunction(_, f, es)
     | CallPure(f, es)

@@ -11,7 +11,8 @@ let entries: CatalogueEntry list =
             "MOM3201"
             "no inductive proof found"
             "A step leads from a state that satisfies all proved lemmas to one that violates the claim. No run to a \
-             violation was found, so that state is probably unreachable. Write an INVARIANT that excludes it."
+             violation was found, so that state is probably unreachable. Write an INVARIANT that excludes it. If the \
+             prover says that it gave up, the claim may well follow: state an intermediate fact as a corollary."
             "mommie prove --no-infer Program.mommie"
             "proving.md, Reading a counterexample"
         entry
@@ -32,8 +33,9 @@ let entries: CatalogueEntry list =
         entry
             "MOM3204"
             "contradictory assumptions"
-            "No role sizes and constants satisfy all ASSUME and FAULTS clauses. Any proof would be vacuous, so the \
-             claim is undecided."
+            "No role sizes and constants satisfy all ASSUME and FAULTS clauses, or the prover found none. A proof \
+             could be vacuous, so the claim is undecided. If only large constants satisfy them, state those in a \
+             MODEL."
             "ASSUME COUNT(R) > 3 * f; ASSUME COUNT(R) < f;"
             "proving.md"
         entry
@@ -86,8 +88,8 @@ let entries: CatalogueEntry list =
         entry
             "MOM2704"
             "proof names something that the program lacks"
-            "A site is a transition, a PROCEDURE, INIT, or a FOREACH in one of them, named by its variable. A lemma \
-             without a formula must be an INVARIANT of the program."
+            "A site is a transition, a PROCEDURE, INIT, a FOREACH in one of them, named by its variable, or EMIT \
+             and an OUTPUT. A lemma without a formula must be an INVARIANT of the program."
             "LOOP applyUpTo.e AT j : applied == OLD(applied) + j"
             "proof-files.md"
         entry

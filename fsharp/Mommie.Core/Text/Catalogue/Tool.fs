@@ -109,8 +109,9 @@ let entries: CatalogueEntry list =
             "operating.md, Kubernetes"
         entry
             "MOM8016"
-            "unknown INVARIANT"
-            "`--invariant` names an undeclared INVARIANT or a temporal PROPERTY. The message lists the valid names."
+            "unknown INVARIANT, lemma or step"
+            "`--invariant`, `--lemma` or `--step` names something that the program and its proof do not have. A \
+             corollary has no steps. The message lists the valid names."
             "mommie prove --invariant Agrement Program.mommie"
             ""
         entry
@@ -130,8 +131,9 @@ let entries: CatalogueEntry list =
         entry
             "MOM8103"
             "verdict changed"
-            "A MODEL's or deployment's verdict differs from the manifest. If that is intended, run `mommie gate \
-             --update DIR` and review the diff."
+            "A MODEL's or deployment's verdict differs from the manifest. If *holds* or *proved* was lost, the gate \
+             shows the counterexample or attack: fix that. Only if the change is intended, run `mommie gate --update \
+             DIR`, which names each changed verdict."
             "a manifest that expects \"holds\" of a MODEL that is violated"
             "commands.md, gate"
         entry

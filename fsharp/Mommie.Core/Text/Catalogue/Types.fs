@@ -147,8 +147,9 @@ let private types =
              `f == *m` to bind a map from issuer to value.",
             "PROGRAM P\nROLE Node N;\nRECORD X { Int a; Int b; }\nNODE Node IN N {\n  TRANSITION T WHEN [N >= 2, ME, NOONE] X x {{ b == *; }} WHERE x.b == 1\n}"
             "MOM2111",
-            "ORDER requires a role set",
-            "Only role sets are ordered, as listed in the MODEL or deployment.",
+            "ORDER requires a role set or an OUTPUT",
+            "A role set is ordered as listed in the MODEL or deployment. In a claim, `ORDER(p.out)` is the sequence \
+             that p has emitted, unless a FOREACH over a set emits it.",
             "PROGRAM P\nROLE Node N;\nASSUME LEN(ORDER({1, 2})) == 2;"
         ]
 

@@ -154,8 +154,15 @@ let builtin
         | S.Builtin.Order ->
             let s = infer scope None args.Head
 
+            let isOutput (role: string) (variable: string) : bool =
+                nodeOfRole ctx.Symbols role
+                |> Option.bind _.Names.TryFind(variable)
+                |> Option.exists (fst >> _.IsOutputName)
+
             match s.Node, s.Type with
             | M.RoleSet role, _ -> made (TSeq(TRole role)) [ s ]
+            | M.NodeVariable(node, role, output), TSet item when isOutput role output ->
+                References.made span (TSeq item) (M.NodeVariable(node, role, Mommie.Core.Model.Outputs.orderOf output))
             | _, t ->
                 if not (isError t) then
                     error
@@ -163,7 +170,7 @@ let builtin
                         "MOM2111"
                         s.Span
                         "expected the set of a ROLE for ORDER: only those have an order, that of the MODEL or of the deployment"
-                        "Write ORDER(R) for the set R of a ROLE."
+                        "Write ORDER(R) for the set R of a ROLE, or ORDER(p.out) for an OUTPUT in a claim."
 
                 wrong span
         | S.Builtin.Honest

@@ -171,13 +171,17 @@ let private nodeVariable (ctx: Context) (scope: Scope) span (node: M.Expr) (role
 
         match Map.tryFind x.Text n.Names with
         | Some(VariableName(t, _), _) -> made span t (M.NodeVariable(node, n.Role, x.Text))
+        | Some(OutputName signature, _) ->
+            let item = Mommie.Core.Model.Outputs.itemType (List.map snd signature)
+            made span (TSet item) (M.NodeVariable(node, n.Role, x.Text))
         | other ->
             let variables =
                 n.Names
                 |> Map.toSeq
                 |> Seq.choose (fun (name, (n, _)) ->
                     match n with
-                    | VariableName _ -> Some name
+                    | VariableName _
+                    | OutputName _ -> Some name
                     | _ -> None)
 
             let found =

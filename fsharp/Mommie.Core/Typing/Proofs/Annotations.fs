@@ -11,6 +11,22 @@ open Mommie.Core.Typing.Symbols
 module S = Mommie.Core.Syntax.Tree
 module M = Mommie.Core.Model.Tree
 
+/// Ghost code for one EMIT. Its parameters become the locals that hold the arguments, and its own names hide none of the body's.
+let private placed (port: M.Port) (code: M.Statement list) (site: int) (arguments: M.Expr list) : M.Statement list =
+    let held =
+        Map
+            [
+                for parameter, argument in List.zip port.Parameters arguments do
+                    match argument.Node with
+                    | M.Local name -> parameter.Name, name
+                    | _ -> ()
+            ]
+
+    let rename (name: string) : string =
+        held.TryFind name |> Option.defaultValue $"{port.Name} {name} {site}"
+
+    List.map (Rename.statement rename) code
+
 /// `ctx` knows the proof's names, which the program's own code does not see. `isGhost` says whether a role's code may assign a name.
 [<Sealed>]
 type Annotator
@@ -23,6 +39,10 @@ type Annotator
     let sites = HashSet<string * string>()
 
     let roleOf (scope: Scope) : string = scope.Node.Value.Role
+
+    let outputsOf (role: string) : string list =
+        (ctx.Proving.Nodes |> List.find (fun n -> n.Role = role)).Outputs
+        |> List.map _.Name
 
     let additionsAt (site: string) (scope: Scope) : Addition list =
         sites.Add((roleOf scope, site)) |> ignore
@@ -134,6 +154,33 @@ type Annotator
                 | _ -> ()
         ]
 
+    /// Adds the ghost code of `EMIT` sites, which sees the OUTPUT's parameters and nothing else of the body.
+    member this.AtEmits(node: M.Node) : M.Node =
+        let scope = bodyScope (ctx.Symbols.Nodes |> List.find (fun n -> n.Role = node.Role))
+
+        let annotate (annotated: M.Node) (port: M.Port) : M.Node =
+            let declare (locals: Map<string, LocalName>) (parameter: M.Binder) : Map<string, LocalName> =
+                locals.Add(
+                    parameter.Name,
+                    {
+                        What = $"a parameter of OUTPUT {port.Name}"
+                        At = parameter.Span
+                        Type = Now parameter.Type
+                        Forbidden = None
+                    }
+                )
+
+            let inner =
+                { scope with
+                    Locals = List.fold declare scope.Locals port.Parameters
+                }
+
+            match List.collect (fun isBefore -> this.CodeAt isBefore (emitSite port.Name) inner) [ true; false ] with
+            | [] -> annotated
+            | code -> Outputs.observe port (placed port code) annotated
+
+        List.fold annotate node node.Outputs
+
     /// For `Proving.InvariantsAt`. The second invariant of a loop is labelled `site#2`, and one of another role's `Role.site`.
     member _.InvariantsAt (site: string) (scope: Scope) (collection: Type) : M.Statement list =
         let isFirstRole =
@@ -191,9 +238,15 @@ type Annotator
                     "MOM2704"
                     (place.Loop
                      |> Option.fold (fun first loop -> Span.join first loop.Span) place.Owner.Span)
-                    $"NODE {role} has no {what} '{siteName place}'"
-                    (mendName
-                        ctx.Reporter
-                        known
-                        (siteName place)
-                        "A loop is named by its body and its variable, as in applyUpTo.e.")
+                    (if place.IsEmit then
+                         $"NODE {role} has no OUTPUT '{place.Owner.Text}'"
+                     else
+                         $"NODE {role} has no {what} '{siteName place}'")
+                    (if place.IsEmit then
+                         mendName ctx.Reporter (outputsOf role) place.Owner.Text "Name an OUTPUT of this NODE."
+                     else
+                         mendName
+                             ctx.Reporter
+                             known
+                             (siteName place)
+                             "A loop is named by its body and its variable, as in applyUpTo.e.")

@@ -59,6 +59,18 @@ let private withHistories (symbols: Symbols) : Symbols =
         ||> List.fold (fun known node ->
             addToNode node.Role (Proofs.History, VariableName(Proofs.historyType, true), Span.none) known)
 
+/// So does a program or a proof file that uses the word STARTED.
+let private withStarted (symbols: Symbols) : Symbols =
+    symbols.Nodes
+    |> List.filter (fun node ->
+        not (
+            symbols.Globals.ContainsKey Proofs.Started
+            || node.Names.ContainsKey Proofs.Started
+        ))
+    |> List.fold
+        (fun known node -> addToNode node.Role (Proofs.Started, VariableName(TBool, true), Span.none) known)
+        symbols
+
 let private declare (reporter: Reporter) (symbols: Symbols) (item: Item) : Symbols =
     let typeOf (ghost: Ghost) : Type =
         Names.resolveType reporter symbols.Globals ghost.GhostType
@@ -244,6 +256,63 @@ let private withHistoryVariables (program: M.Program) (parts: M.ProofParts) : M.
                 }
     }
 
+/// Gives the NODE its STARTED if the proof reads that. It is not a ghost, so a restart resets it, and INIT ends by setting it.
+let private withStartedVariable (program: M.Program) (node: M.Node) : M.Program =
+    let isRead (walk: Walk.Visitor -> unit) (form: M.ExprNode -> bool) : bool =
+        Walk.visited walk |> List.exists (_.Node >> form)
+
+    let isOfThisRole (form: M.ExprNode) : bool =
+        match form with
+        | M.NodeVariable(_, role, Proofs.Started) -> role = node.Role
+        | _ -> false
+
+    let isWanted =
+        (isRead (fun v -> Walk.program v program) isOfThisRole
+         || isRead (fun v -> Walk.node v node) ((=) (M.Variable Proofs.Started)))
+        && not (
+            node.Variables @ Proofs.shared program
+            |> List.exists (fun v -> v.Name = Proofs.Started)
+        )
+        && not (Outputs.isRecord node Proofs.Started)
+
+    let truth (value: bool) : M.Expr =
+        References.made Span.none TBool (M.BoolLiteral value)
+
+    let statement (form: M.StatementNode) : M.Statement = { Node = form; Span = Span.none }
+
+    let start =
+        statement (M.Annotation(M.GhostCode [ statement (M.Assign(Proofs.Started, truth true)) ]))
+
+    let extended =
+        { node with
+            Variables =
+                node.Variables
+                @ [
+                    { historyVariable with
+                        Name = Proofs.Started
+                        Type = TBool
+                        Initial = truth node.Init.IsNone
+                    }
+                ]
+            Init = node.Init |> Option.map (fun body -> body @ [ start ])
+        }
+
+    if isWanted then
+        { program with
+            Nodes =
+                [
+                    for other in program.Nodes -> if other.Role = node.Role then extended else other
+                ]
+            Proof =
+                program.Proof
+                |> Option.map (fun parts ->
+                    { parts with
+                        NodeGhosts = parts.NodeGhosts.Add(node.Role, Proofs.Started)
+                    })
+        }
+    else
+        program
+
 let private combine (reporter: Reporter) (written: S.Program) (program: M.Program) (proof: ProofFile) : M.Program =
     // The program has been checked, so its own diagnostics are dropped.
     let symbols, declarations = Declarations.symbols (Reporter()) written
@@ -252,7 +321,7 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
 
     let ctx =
         { own with
-            Symbols = List.fold (declare reporter) (withHistories symbols) proof.Items
+            Symbols = withStarted (List.fold (declare reporter) (withHistories symbols) proof.Items)
             Reporter = reporter
             Proving = Proving(Nodes = program.Nodes)
         }
@@ -308,7 +377,7 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
     let nodes =
         [
             for declaration, names in declarations do
-                let node = Nodes.node own declaration names
+                let node = annotator.AtEmits(Nodes.node own declaration names)
 
                 { node with
                     Variables =
@@ -330,10 +399,20 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
             Proof = Some parts
         }
 
-    if usesHistories combined then
-        withHistoryVariables combined parts
-    else
-        combined
+    Check.refuseUnordered ctx combined
+
+    let extended =
+        if usesHistories combined then
+            withHistoryVariables combined parts
+        else
+            combined
+
+    // Ghost code may read OUTPUTs, and runs in every check.
+    List.fold withStartedVariable extended extended.Nodes
+    |> Outputs.record (
+        Walk.visited (fun v -> List.iter (Walk.node v) nodes)
+        |> List.filter _.Node.IsNodeVariable
+    )
 
 /// The combined program, which is there exactly if no diagnostic is an error. `program` is `written`, typed.
 let check (written: S.Program) (program: M.Program) (proof: ProofFile) : M.Program option * Diagnostic list =

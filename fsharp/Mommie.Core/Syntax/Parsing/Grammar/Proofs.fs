@@ -31,7 +31,21 @@ let private stepName: P<Name> =
          |>> fun struct ((), span) -> { Text = "INIT"; Span = span })
 
 let private site: P<Site> =
-    pipe2 stepName (opt (token '.' >>. name)) (fun owner loop -> { Owner = owner; Loop = loop })
+    pipe2 stepName (opt (token '.' >>. name)) (fun owner loop ->
+        {
+            Owner = owner
+            Loop = loop
+            IsEmit = false
+        })
+
+let private emitted: P<Site> =
+    keyword "EMIT" >>. name
+    |>> fun output ->
+        {
+            Owner = output
+            Loop = None
+            IsEmit = true
+        }
 
 let private hint: P<Hint> =
     pipe2 (word "USING" >>. commas1 name) (opt (keyword "AT" >>. stepName)) (fun used step ->
@@ -40,7 +54,10 @@ let private hint: P<Hint> =
 let private addition: P<Addition> =
     let code =
         documented
-            (tuple3 (word "BEFORE" >>% true <|> (keyword "AFTER" >>% false)) (commas1 site) Statements.body)
+            (tuple3
+                (word "BEFORE" >>% true <|> (keyword "AFTER" >>% false))
+                (commas1 (emitted <|> site))
+                Statements.body)
             (fun (isBefore, sites, body) doc span -> Addition.Code(isBefore, sites, body, doc, span))
 
     let loop =
