@@ -41,6 +41,8 @@ type Aids =
         Seed: uint32
         /// INVARIANTs that a run violates, which no obligation assumes
         Refuted: string list
+        /// INVARIANTs that have another proof, and so get no obligations
+        Given: string list
         /// how many of the open obligations get a counterexample
         Counterexamples: int
     }
@@ -54,6 +56,7 @@ let unaided: Aids =
         Only = None
         Seed = 0u
         Refuted = []
+        Given = []
         Counterexamples = 6
     }
 
@@ -84,6 +87,8 @@ type Request =
         /// for all claims together; the final check of finished proofs may take longer
         TimeLimit: TimeSpan
         Workers: int
+        /// whether to look for counterexamples to induction and for `Result.Hazards`
+        Explains: bool
         Cancel: CancellationToken
         /// called often, from any thread
         Report: Progress -> unit
@@ -107,6 +112,10 @@ type Lemma =
 
 /// An ASSUME, a FAULTS clause or a standing assumption that a proof uses.
 type Premise = { Text: string; Span: Span option }
+
+/// How the premise begins that a RESTORES undoes a READS.
+[<Literal>]
+let RestorationPrefix = "after restoring with"
 
 /// One query of a script, with declarations and assertions of its own.
 type Question =
@@ -185,6 +194,8 @@ type Obstacle =
     | Interrupted
     /// the ASSUMEs and FAULTS admit no instance, so any proof would be vacuous
     | Contradictory
+    /// they may admit one, but no small one, and no MODEL states one
+    | NoInstanceFound
     | SolverFailed of reason: string
 
 /// What became of one lemma at one step.
@@ -200,6 +211,10 @@ type Status =
     | BudgetSpent of busiest: string list
     | NotChecked of Obstacle
 
+/// How `ObligationResult.Detail` ends if a loop invariant is open before the first iteration.
+[<Literal>]
+let OnEntry = "on entry to the loop"
+
 /// One lemma at one step.
 type ObligationResult =
     {
@@ -207,6 +222,8 @@ type ObligationResult =
         /// `Role.Name`, `initially`, or empty for a corollary
         Step: string
         Status: Status
+        /// of an open obligation of a loop invariant: the conjunct that is open, and whether on entry or in an iteration
+        Detail: string
     }
 
 /// A claim that was not proved.

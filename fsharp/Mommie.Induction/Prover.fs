@@ -9,7 +9,6 @@ open Mommie.Proof.Solver
 open Mommie.Induction.Outcome
 open Mommie.Induction.TransitionSystem
 open Mommie.Induction.Sessions
-open Mommie.Induction.Instantiation
 open Mommie.Induction.Candidates
 
 let private firstTurn: TimeSpan = TimeSpan.FromSeconds 5.0
@@ -120,25 +119,31 @@ let private conclude
     problem.Stop <- source.Token
     goal.Clock.Start()
 
+    let unexplained () : Verdict =
+        Verdicts.undecided (
+            if cancel.IsCancellationRequested then Obstacle.Interrupted
+            elif goal.Candidate.HasFailed then Obstacle.NotInductive
+            else Obstacle.OutOfTime
+        )
+
     let verdict =
         try
-            reporter.VerdictOf(goal.Claim, goal.Candidate)
+            if request.Explains || goal.Candidate.IsEstablished then
+                reporter.VerdictOf(goal.Claim, goal.Candidate)
+            else
+                unexplained ()
         with :? OperationCanceledException ->
-            Verdicts.undecided (
-                if cancel.IsCancellationRequested then Obstacle.Interrupted
-                elif goal.Candidate.HasFailed then Obstacle.NotInductive
-                else Obstacle.OutOfTime
-            )
+            unexplained ()
 
     goal.Claim, verdict, goal.Clock.Elapsed
 
 /// Empty after an interruption. The time limit does not apply.
-let private hazards (problem: Problem) (cancel: CancellationToken) : Hazard list =
+let private hazards (problem: Problem) (request: Request) : Hazard list =
     use session = new Session(problem)
-    problem.Stop <- cancel
+    problem.Stop <- request.Cancel
 
     try
-        Hazards.find session
+        if request.Explains then Hazards.find session else []
     with :? OperationCanceledException ->
         []
 
@@ -164,7 +169,10 @@ let private checkWritten
 
     let explaining (find: unit -> Counterexample option) : Counterexample option =
         try
-            within (explanationLimit request) find
+            if request.Explains then
+                within (explanationLimit request) find
+            else
+                None
         with :? OperationCanceledException ->
             None
 
@@ -183,11 +191,7 @@ let private checkWritten
         Uses = checker.Uses
         Cache = reporter.Cache
         Pending = reporter.Pending verdicts
-        Hazards =
-            if aids.Only.IsSome then
-                []
-            else
-                hazards problem request.Cancel
+        Hazards = if aids.Only.IsSome then [] else hazards problem request
     }
 
 let private decide (sessions: Session list) (request: Request) (consistency: Certificates.Section) : Result =
@@ -230,7 +234,7 @@ let private decide (sessions: Session list) (request: Request) (consistency: Cer
         Uses = ""
         Cache = ""
         Pending = []
-        Hazards = hazards problem request.Cancel
+        Hazards = hazards problem request
     }
 
 /// The invariants that the request names must exist. A program with a proof file needs `Lemmas.Written`.
@@ -244,6 +248,7 @@ let prove (solver: ISolver) (written: Program) (request: Request) : Result =
         | Lemmas.Written _, Some _
         | _, None -> written
         | _, Some _ -> invalidArg (nameof request) "lemmas are not inferred for a proof file"
+        |> Mommie.Core.Model.Outputs.recordAll
 
     let problem = Problem(solver, Translate.systemOf program, request.Cancel)
     // fsharplint:disable-next-line RedundantNewKeyword
@@ -263,19 +268,28 @@ let prove (solver: ISolver) (written: Program) (request: Request) : Result =
             Hazards = []
         }
 
+    let isContradictory (_: Claim, verdict: Verdict, _: TimeSpan) : bool =
+        match verdict with
+        | Verdict.Undecided failure -> failure.Obstacle.IsContradictory
+        | Verdict.Proved _ -> false
+
+    let attempt (consistency: Certificates.Section) : Result =
+        let result =
+            match request.Lemmas with
+            | Lemmas.Written aids -> checkWritten sessions request aids consistency
+            | _ -> decide sessions request consistency
+
+        // A contradiction that one proof has found makes the others vacuous too.
+        if List.exists isContradictory result.Verdicts then
+            refuse Obstacle.Contradictory
+        else
+            result
+
     try
         try
-            let anything: Question<Candidate> = question Formulas.yes (deepening [])
-
-            match ask sessions.Head anything with
-            | Satisfied(_, proof) ->
-                match request.Lemmas with
-                | Lemmas.Written aids -> checkWritten sessions request aids (Certificates.consistency proof)
-                | _ -> decide sessions request (Certificates.consistency proof)
-            | Refuted _ -> refuse Obstacle.Contradictory
-            | TooLarge ->
-                refuse (Obstacle.SolverFailed "the solver cannot decide whether the ASSUMEs admit an instance")
-            | SolverError reason -> refuse (Obstacle.SolverFailed reason)
+            match Consistency.check sessions.Head with
+            | Ok model -> attempt (Certificates.consistency model)
+            | Error obstacle -> refuse obstacle
         with :? OperationCanceledException ->
             refuse Obstacle.Interrupted
     finally

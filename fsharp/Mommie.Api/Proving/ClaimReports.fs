@@ -33,6 +33,12 @@ let describe (claim: Outcome.Claim) : string =
     | Outcome.Claim.Invariant name -> name
     | Outcome.Claim.NoErrors -> "the absence of errors"
 
+/// The claim as obligations name it.
+let titleOf (claim: Outcome.Claim) : string =
+    match claim with
+    | Outcome.Claim.Invariant name -> name
+    | Outcome.Claim.NoErrors -> Outcome.NoErrorsName
+
 let private bare (subject: Subject) (verdict: ProofVerdict) : ClaimReport =
     {
         Invariant =
@@ -143,9 +149,28 @@ let obligation
         Lemma = result.Lemma
         Step = result.Step
         Status = status
+        Detail = result.Detail
         IsOpen = not (result.Status.IsHolds || result.Status.IsUnchanged)
         Lemmas = Convert.strings (List.distinct lemmas)
         Counterexample = found |> Option.map (counterexample refuted) |> Option.toObj
+    }
+
+/// The row of a lemma that has nothing to prove at a selected step.
+let withoutObligation (program: Program) (lemma: string) (step: string) : LemmaObligation =
+    {
+        Lemma = lemma
+        Step = step
+        Status = "no obligation"
+        Detail =
+            if lemma = Outcome.NoErrorsName then
+                "nothing can fail"
+            elif Mommie.Core.Model.Proofs.loops program |> List.exists (fst >> (=) lemma) then
+                "the step does not run this loop"
+            else
+                "the step changes nothing that the lemma reads"
+        IsOpen = false
+        Lemmas = [||]
+        Counterexample = null
     }
 
 /// The row of a program whose RETIREs the prover cannot vouch for.
@@ -161,19 +186,52 @@ let retire (subject: Subject) : ClaimReport =
             |> Convert.diagnostic
     }
 
+let private hasGivenUp (result: Outcome.ObligationResult) : bool =
+    result.Status.IsDepthReached || result.Status.IsBudgetSpent
+
+/// Such as ` at Replica.Apply, initially`; empty for a corollary.
+let private places (opened: Outcome.ObligationResult list) : string =
+    opened
+    |> List.filter (fun result -> result.Step <> "")
+    |> List.map (fun result -> (if result.Step.Contains '.' then " at " else " ") + result.Step)
+    |> String.concat ","
+
+/// The search ended at a limit in every open obligation, so the claim may well follow from the lemmas.
+let private gaveUp (options: ProveOptions) (subject: Subject) (opened: Outcome.ObligationResult list) : Diagnostic =
+    let detail =
+        match opened with
+        | [ only ] when only.Detail <> "" -> $", on {only.Detail}"
+        | _ -> ""
+
+    let isTooDeep = opened |> List.forall _.Status.IsDepthReached
+
+    let limit =
+        if isTooDeep then
+            "only instances beyond its depth could decide it"
+        else
+            "its budget of work is spent"
+
+    let fix =
+        match options.Proof with
+        | null -> "State an intermediate fact as an INVARIANT, or as a corollary in a proof file."
+        | _ when isTooDeep -> "State an intermediate fact as a corollary or a lemma."
+        | _ -> "State an intermediate fact as a corollary, or choose the hypotheses with USING."
+
+    warning subject "MOM3201" $"the prover gave up{places opened}{detail}: {limit}"
+    |> Diagnostic.withMend fix
+
 let private notInductive (options: ProveOptions) (subject: Subject) (failure: Outcome.Failure) : Diagnostic =
-    let steps = [ for result, _ in failure.Open -> result.Step ]
+    let opened = List.map fst failure.Open
 
     let culprit =
-        match failure.Counterexample with
-        | _ when steps = [ "" ] -> "it does not follow from the lemmas"
-        | _ when steps.Length > 1 || steps.Length = 1 && failure.Counterexample.IsNone ->
-            $"""it is open {steps
-                            |> List.map (fun s -> if s.Contains '.' then "at " + s else s)
-                            |> String.concat ", "}"""
-        | Some { Transition = Some transition } -> $"{transition} does not preserve it"
-        | Some _ -> "the prover cannot show it of the initial state"
-        | None -> "no inductive proof was found"
+        match opened, failure.Counterexample with
+        | [ only ], _ when only.Step = "" -> "it does not follow from the lemmas"
+        | [ only ], _ when only.Detail <> "" -> $"{only.Step} does not establish {only.Detail}"
+        | _ :: _ :: _, _
+        | [ _ ], None -> $"it is open{places opened}"
+        | _, Some { Transition = Some transition } -> $"{transition} does not preserve it"
+        | _, Some _ -> "the prover cannot show it of the initial state"
+        | _, None -> "no inductive proof was found"
 
     let lemma =
         if not (isNull options.Proof) then
@@ -185,6 +243,14 @@ let private notInductive (options: ProveOptions) (subject: Subject) (failure: Ou
 
     let fix =
         match failure.Counterexample with
+        | _ when
+            opened
+            |> List.exists (fun o -> o.Detail.EndsWith(Outcome.OnEntry, StringComparison.Ordinal))
+            ->
+            "The loop invariant must hold before the first iteration: weaken that conjunct, or add a lemma that implies it."
+        | _ when opened |> List.exists (fun o -> o.Detail <> "") ->
+            "An iteration knows only the loop's invariants about what the loop writes: strengthen them, or add a lemma."
+        | Some { Transition = Some "" } -> "Add a lemma that excludes this state, or make the corollary a LEMMA."
         | Some { Transition = Some _ } ->
             $"The state before this step is probably unreachable, and a lemma has to say why. {lemma}"
         | Some _ -> "Check the claim against the initial values, at every size that ASSUME allows."
@@ -199,6 +265,8 @@ let private notInductive (options: ProveOptions) (subject: Subject) (failure: Ou
 
 let private obstacle (options: ProveOptions) (subject: Subject) (failure: Outcome.Failure) : Diagnostic =
     match failure.Obstacle with
+    | Outcome.Obstacle.NotInductive when not failure.Open.IsEmpty && List.forall (fst >> hasGivenUp) failure.Open ->
+        gaveUp options subject (List.map fst failure.Open)
     | Outcome.Obstacle.NotInductive -> notInductive options subject failure
     | Outcome.Obstacle.Waiting lemmas -> warning subject "MOM3208" $"""it is waiting for {String.concat ", " lemmas}"""
     | Outcome.Obstacle.OutOfTime ->
@@ -208,6 +276,9 @@ let private obstacle (options: ProveOptions) (subject: Subject) (failure: Outcom
     | Outcome.Obstacle.Contradictory ->
         warning subject "MOM3204" "no instance satisfies ASSUME and FAULTS, so a proof would be vacuous"
         |> Diagnostic.withMend "Correct or remove one of the clauses."
+    | Outcome.Obstacle.NoInstanceFound ->
+        warning subject "MOM3204" "no instance that satisfies ASSUME and FAULTS was found, so a proof could be vacuous"
+        |> Diagnostic.withMend "Correct the clauses, or declare a MODEL whose constants satisfy them."
     | Outcome.Obstacle.SolverFailed reason ->
         warning subject "MOM3203" $"the solver failed: {reason}"
         |> Diagnostic.withMend "Try another solver with --solver."

@@ -3,104 +3,17 @@
 module internal Mommie.Api.InvariantProofs
 
 open System
-open System.Threading
 open Mommie.Core
 open Mommie.Core.Text
 open Mommie.Checking
 open Mommie.Proof
 open Mommie.Induction
-
-/// A program, and how to work on it.
-type Job =
-    {
-        Source: SourceText
-        Written: Syntax.Tree.Program
-        /// with its proof file, if it has one
-        Typed: Model.Tree.Program
-        Options: ProveOptions
-        Progress: IProgress<Progress>
-        Cancel: CancellationToken
-    }
+open Mommie.Api.ProofJobs
+open Mommie.Api.ProofAttempts
 
 // The last search for violations gets this part of the time limit: 10 s by default.
 [<Literal>]
 let private SearchShare = 60.0
-
-let private invariantNames (program: Model.Tree.Program) : string list =
-    program.Properties |> List.filter _.IsInvariant |> List.map _.Name
-
-/// The INVARIANTs, lemmas and loop invariants.
-let private goalNames (program: Model.Tree.Program) : string list =
-    invariantNames program @ List.map fst (Model.Proofs.loops program)
-
-let private isStep (wanted: string) (step: string) : bool =
-    wanted = ""
-    || step = wanted
-    || step.EndsWith("." + wanted, StringComparison.Ordinal)
-
-let private unknownSelections
-    (source: SourceText)
-    (program: Model.Tree.Program)
-    (options: ProveOptions)
-    : Diagnostic list =
-    let steps =
-        [
-            "initially"
-            for node in program.Nodes do
-                yield! node.Transitions |> List.map _.Name
-
-                if node.Init.IsSome then
-                    "INIT"
-            yield! program.Restarts |> List.map (_.Kind >> Syntax.Spelling.faultName)
-        ]
-
-    Load.unknown "MOM8016" "lemma" source.Path (goalNames program @ [ Outcome.NoErrorsName ]) options.Lemmas
-    @ Load.unknown
-        "MOM8016"
-        "step"
-        source.Path
-        (List.distinct steps)
-        [
-            if options.Step <> "" then
-                Array.last (options.Step.Split '.')
-        ]
-
-/// One error for each name in the options that the program and its proof do not have.
-let unknownInvariants (source: SourceText) (program: Model.Tree.Program) (options: ProveOptions) : Diagnostic list =
-    let known = invariantNames program
-
-    let hint (name: string) =
-        match program.Properties |> List.exists (fun p -> p.Name = name), Typing.Suggest.nearest known name with
-        | true, _ -> $"{name} is a temporal PROPERTY, which `mommie verify` checks. "
-        | false, Some nearest -> $"Did you mean {nearest}? "
-        | false, None -> ""
-
-    [
-        for name in Seq.distinct options.Invariants do
-            for error in Load.unknown "MOM8016" "INVARIANT" source.Path known [ name ] do
-                error |> Diagnostic.withMend (hint name + defaultArg error.Mend "")
-        yield! unknownSelections source program options
-    ]
-
-let private isPartial (job: Job) : bool = job.Options.Lemmas.Count > 0
-
-let private isEverything (job: Job) : bool =
-    job.Options.Invariants.Count = 0 && not (isPartial job)
-
-let private requested (job: Job) : Outcome.Claim list =
-    let selected =
-        if isPartial job then
-            job.Options.Lemmas
-        else
-            job.Options.Invariants
-
-    [
-        for name in goalNames job.Typed do
-            if isEverything job || Seq.contains name selected then
-                Outcome.Claim.Invariant name
-        if isEverything job || Seq.contains Outcome.NoErrorsName selected then
-            Outcome.Claim.NoErrors
-    ]
 
 /// The claims that have a row whether or not they are proved: the program's own, and those that were named.
 let private isListed (job: Job) (claim: Outcome.Claim) : bool =
@@ -133,92 +46,14 @@ let private firstRetire (program: Model.Tree.Program) : Span option =
                     | _ -> ()
         ]
 
-let private workers (job: Job) : int =
-    if job.Options.Workers > 0 then
-        job.Options.Workers
-    else
-        Environment.ProcessorCount
-
-let private show (job: Job) (status: string) : unit =
-    job.Progress.Report(Mommie.Api.Progress.Status status)
-
-let private without (refuted: Refutations.Found list) (claims: Outcome.Claim list) : Outcome.Claim list =
-    claims |> List.except (refuted |> List.map _.Refutes)
-
-/// A cached obligation counts as confirmed, so the cache depends on the second solver.
-let private aids (job: Job) (solver: Solver.ISolver) (refuted: Refutations.Found list) : Outcome.Aids =
-    let second =
-        match Solver.find (Solver.Program(Confirmation.secondTo solver)) with
-        | Ok found ->
-            use installed = found
-            installed.Version
-        | Error _ -> ""
-
-    { Outcome.unaided with
-        Uses = job.Options.Uses
-        Cache = job.Options.Cache
-        Salt =
-            $"{typeof<Outcome.Aids>.Module.ModuleVersionId} {solver.Name} {solver.Version} {second} {job.Options.Seed}"
-        Only = Some(isStep job.Options.Step) |> Option.filter (fun _ -> isPartial job)
-        Seed = job.Options.Seed
-        Refuted = [ for found in refuted -> ClaimReports.describe found.Refutes ]
-    }
-
-let private attempt
-    (job: Job)
-    (solver: Solver.ISolver)
-    (samples: Sample.Sample list)
-    (refuted: Refutations.Found list)
-    : Outcome.Result =
-    show job "proving"
-
-    Prover.prove
-        solver
-        job.Typed
-        {
-            Claims = without refuted (requested job)
-            Lemmas =
-                match Option.ofObj job.Options.StoredLemmas with
-                | _ when job.Typed.Proof.IsSome || isPartial job -> Outcome.Lemmas.Written(aids job solver refuted)
-                | Some text -> Outcome.Lemmas.Stored(text.Replace("\r\n", "\n"))
-                | None when job.Options.Infer -> Outcome.Lemmas.Inferred(fun () -> samples)
-                | None -> Outcome.Lemmas.Written(aids job solver refuted)
-            TimeLimit = job.Options.TimeLimit
-            Workers = workers job
-            Cancel = job.Cancel
-            Report =
-                fun p -> show job $"proving {ClaimReports.describe p.Claim}: {p.Lemmas} lemmas, {p.Queries} queries"
-        }
-
-let private proofsOf (result: Outcome.Result) : (Outcome.Claim * Outcome.Proof) list =
-    result.Verdicts
-    |> List.choose (fun (claim, verdict, _) ->
-        match verdict with
-        | Outcome.Verdict.Proved proof -> Some(claim, proof)
-        | Outcome.Verdict.Undecided _ -> None)
-
-/// The lemmas with open obligations that other claims wait for.
-let private awaited (result: Outcome.Result) : Outcome.Claim list =
-    [
-        for _, verdict, _ in result.Verdicts do
-            match verdict with
-            | Outcome.Verdict.Undecided {
-                                            Obstacle = Outcome.Obstacle.Waiting names
-                                        } -> yield! List.map Outcome.Claim.Invariant names
-            | _ -> ()
-    ]
-
 /// The INVARIANTs that counterexamples to induction suggest as lemmas.
 let private suggested (result: Outcome.Result) : Outcome.Claim list =
     [
-        for _, verdict, _ in result.Verdicts do
-            match verdict with
-            | Outcome.Verdict.Proved _ -> ()
-            | Outcome.Verdict.Undecided failure ->
-                for suggestion in failure.Counterexample |> Option.toList |> List.collect _.Suggestions do
-                    match suggestion with
-                    | Outcome.Suggestion.Invariant name -> Outcome.Claim.Invariant name
-                    | Outcome.Suggestion.Lemma _ -> ()
+        for _, failure in failuresOf result do
+            for suggestion in failure.Counterexample |> Option.toList |> List.collect _.Suggestions do
+                match suggestion with
+                | Outcome.Suggestion.Invariant name -> Outcome.Claim.Invariant name
+                | Outcome.Suggestion.Lemma _ -> ()
     ]
 
 /// Searches for violations of the open goals, and of the suggested INVARIANTs, which may not have been asked for.
@@ -265,17 +100,12 @@ let private decide
         )
 
     if not (isNull job.Options.StoredLemmas) || not job.Options.Refute || isPartial job then
-        attempt job solver [] known, known
+        first job solver [] known, known
     elif job.Typed.Proof.IsSome then
         // A written proof usually holds, and then no run needs to be sought.
-        let result = attempt job solver [] known
+        let result = first job solver [] known
 
-        let undecided =
-            [
-                for claim, verdict, _ in result.Verdicts do
-                    if verdict.IsUndecided then
-                        claim
-            ]
+        let undecided = List.map fst (failuresOf result)
 
         if undecided.IsEmpty || job.Cancel.IsCancellationRequested then
             result, known
@@ -289,7 +119,7 @@ let private decide
             Refutations.quick job.Cancel job.Source job.Typed (without known goals)
 
         let refuted = known @ quick
-        let result = attempt job solver samples refuted
+        let result = first job solver samples refuted
 
         if
             (proofsOf result).Length = result.Verdicts.Length
@@ -300,20 +130,17 @@ let private decide
             let found = searchAgain job goals result refuted
             let isMisled = without found (awaited result) <> List.distinct (awaited result)
 
-            (if isMisled then
-                 attempt job solver samples found
-             else
-                 result),
-            found
+            (if isMisled then first job solver samples found else result), found
 
 /// A proof establishes its written lemmas too. If a run violates one, the prover or the checker is unsound.
 let private ensureConsistent (proofs: (Outcome.Claim * Outcome.Proof) list) (refuted: Refutations.Found list) : unit =
+    let isRestoration (premise: Outcome.Premise) : bool =
+        premise.Text.StartsWith(Outcome.RestorationPrefix, StringComparison.Ordinal)
+
     let established =
         [
             // A MODEL's EXTERNs need not restore faithfully.
-            for claim, proof in
-                proofs
-                |> List.filter (snd >> _.Needs >> List.exists _.Text.Contains("restoring") >> not) do
+            for claim, proof in proofs |> List.filter (snd >> _.Needs >> List.exists isRestoration >> not) do
                 claim
 
                 for lemma in proof.Lemmas do
@@ -416,6 +243,23 @@ let private certificate (job: Job) (result: Outcome.Result) (proofs: (Outcome.Cl
                 1
                 (InvariantCertificate.Files(job.Written, proved, scripts, InvariantCertificate.LemmasOf proof))
 
+/// A row for each selected lemma that has no obligation at the selected steps.
+let private untouched (job: Job) (result: Outcome.Result) : LemmaObligation list =
+    let isChecked (name: string) : bool =
+        result.Obligations |> List.exists (fun found -> found.Lemma = name)
+        || failuresOf result |> List.exists (fst >> ClaimReports.titleOf >> (=) name)
+
+    [
+        for name in Seq.distinct job.Options.Lemmas do
+            if not (isChecked name) then
+                for step in
+                    (if job.Options.Step = "" then
+                         [ "" ]
+                     else
+                         StepNames.selectedBy job.Typed job.Options.Step) ->
+                    ClaimReports.withoutObligation job.Typed name step
+    ]
+
 let private conclude
     (job: Job)
     (solver: Solver.ISolver)
@@ -500,7 +344,8 @@ let private conclude
                  result.Obligations
              else
                  [])
-            |> Convert.list (fun found -> ClaimReports.obligation [] (found, None))
+            |> List.map (fun found -> ClaimReports.obligation [] (found, None))
+            |> fun found -> List.toArray (found @ untouched job result)
         IsPartial = isPartial job
         Uses = result.Uses
         Cache =
@@ -538,5 +383,8 @@ let run (job: Job) (known: Refutations.Found list) : InductionReport option * Di
         ]
     | Ok found ->
         use solver = found
-        let report, remarks = decide job solver known |> conclude job solver
+
+        let report, remarks =
+            decide job solver known |> Fallbacks.recover job solver |> conclude job solver
+
         Some report, remarks

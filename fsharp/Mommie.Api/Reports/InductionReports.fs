@@ -47,8 +47,10 @@ type LemmaObligation =
         Lemma: string
         /// `Role.Name`, `initially`, or empty for a corollary.
         Step: string
-        /// `holds`, `unchanged`, `a model remains`, `depth reached`, `budget spent` or `not checked`.
+        /// `holds`, `unchanged`, `a model remains`, `depth reached`, `budget spent`, `not checked` or `no obligation`.
         Status: string
+        /// The open conjunct of a loop invariant and where it fails, or why there is no obligation. Empty otherwise.
+        Detail: string
         IsOpen: bool
         /// The lemmas that its proof uses; of an open one, those with the most instances.
         Lemmas: IReadOnlyList<string>

@@ -18,7 +18,7 @@ type ProveOptions() =
     /// The lemma file of an earlier proof. If given, nothing is inferred and no violation is searched for.
     member val StoredLemmas: string | null = null with get, set
 
-    /// The program's proof file. If given, nothing is inferred.
+    /// The program's proof file. If given, lemmas are inferred only for INVARIANTs that it leaves undecided.
     member val Proof: SourceText | null = null with get, set
 
     /// `InductionReport.Uses` of an earlier run.

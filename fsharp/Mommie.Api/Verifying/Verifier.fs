@@ -156,14 +156,17 @@ type Verifier =
         (options: ProveOptions)
         (progress: IProgress<Progress>)
         (cancel: CancellationToken)
-        (source: SourceText, written: Syntax.Tree.Program, program: Model.Tree.Program)
+        (source: SourceText, written: Syntax.Tree.Program)
+        (alone: Model.Tree.Program, program: Model.Tree.Program)
         (known: Refutations.Found list)
         =
         InvariantProofs.run
             {
                 Source = source
                 Written = written
-                Typed = program
+                // The samples that guide inference must have the variables that the prover has.
+                Typed = Model.Outputs.recordAll program
+                Alone = Model.Outputs.recordAll alone
                 Options = options
                 Progress = progress
                 Cancel = cancel
@@ -279,7 +282,7 @@ type Verifier =
                     | Some prove ->
                         List.map2 (Refutations.ofModel searched) models results
                         |> List.choose id
-                        |> proveInvariants prove progress cancel (source, written, proved)
+                        |> proveInvariants prove progress cancel (source, written) (program, proved)
                     | None -> None, []
 
                 let leftOut =
@@ -290,7 +293,13 @@ type Verifier =
                             Diagnostic.info
                                 "MOM8013"
                                 (Load.wholeFile source.Path)
-                                "no MODEL was checked: the deployments preserve the program's properties, but the program itself was not checked"
+                                (if
+                                     not proofs.IsEmpty
+                                     && proofs |> List.forall (fun d -> d.Verdict = ProofVerdict.Proved)
+                                 then
+                                     "no MODEL was checked: the deployments preserve the program's properties, but the program itself was not checked"
+                                 else
+                                     "no MODEL was checked")
                         ]
 
                 let diagnostics =
@@ -326,10 +335,10 @@ type Verifier =
                 (if List.exists Diagnostic.isError problems then
                      problems
                  else
-                     InvariantProofs.unknownInvariants source program options)
+                     ProofJobs.unknownInvariants source program options)
             with
             | [] ->
-                match proveInvariants options progress cancel (source, written, program) [] with
+                match proveInvariants options progress cancel (source, written) (alone, program) [] with
                 | None, errors -> Conclusion.refused source loaded (loaded.Diagnostics @ errors)
                 | induction, remarks ->
                     Conclusion.report' source loaded (loaded.Diagnostics @ remarks) [] [] induction [] false cancel

@@ -23,7 +23,8 @@ type Sort =
     | Map of Sort * Sort
 
 /// An identifier as part of an SMT-LIB symbol.
-let escape (name: string) : string = name.Replace('\'', '!')
+let escape (name: string) : string =
+    name.Replace('\'', '!').Replace(' ', '%')
 
 /// The SMT-LIB symbol of a sort.
 let rec sortName (sort: Sort) : string =
@@ -115,8 +116,8 @@ type Meaning =
     /// the history after a call, given the history before it and its arguments; of RESTORES, given its argument alone
     | HistoryAfter of name: string
     | EmptyHistory
-    /// The application restores what it has saved; a proof that needs it says so.
-    | RestoresFaithfully
+    /// The RESTORES undoes the READS; a proof that needs it says so.
+    | RestoresFaithfully of saves: string * restores: string
     | Started of role: string
     | Fired of role: string * transition: string
     /// an honest issuer has published these fields
@@ -155,7 +156,7 @@ let private symbolName (meaning: Meaning) (parameters: Sort list) : string =
     | Meaning.ResultOf name -> $"result.{name}"
     | Meaning.HistoryAfter name -> $"after.{name}"
     | Meaning.EmptyHistory -> "emptyHistory"
-    | Meaning.RestoresFaithfully -> "restoresFaithfully"
+    | Meaning.RestoresFaithfully(saves, restores) -> $"restoresFaithfully.{saves}.{restores}"
     | Meaning.Started role -> $"started.{role}"
     | Meaning.Fired(role, transition) -> $"fired.{role}.{transition}"
     | Meaning.Published record -> $"published.{record}"

@@ -16,6 +16,8 @@ type Section =
         Assertions: Node list
         IsSatisfiable: bool
         Needs: Premise list
+        /// the premises and hypotheses are refuted without the goal
+        IsVacuous: bool
     }
 
 let private switchNamed (name: string) : Node = Node(Head.Function name, [||], "Bool")
@@ -50,8 +52,17 @@ let trim (session: Session) (title: string) (proof: GroundProof<'h>) : Section =
         else
             tracked
 
+    // Apart from the goal, every assertion is a valid instance or names a witness.
+    let isVacuous () : bool =
+        let others =
+            tracked
+            |> List.filter (fun (assertion, _) -> not (obj.ReferenceEquals(assertion, proof.Goal)))
+
+        solver.Check(always @ List.map snd others @ List.map snd proof.Premises) = Unsat
+
     {
         Title = title
+        IsVacuous = premises |> List.exists (fst >> _.Span.IsSome) && isVacuous ()
         Assertions = always @ List.map snd premises @ List.map fst assertions
         IsSatisfiable = false
         Needs = List.map fst premises
@@ -64,6 +75,7 @@ let consistency (proof: GroundProof<'h>) : Section =
         Assertions = List.map snd proof.Premises @ proof.Assertions
         IsSatisfiable = true
         Needs = []
+        IsVacuous = false
     }
 
 let scriptOf (signature: Signature) (sections: Section list) : Script =

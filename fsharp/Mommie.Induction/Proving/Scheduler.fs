@@ -141,7 +141,7 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
                 (if isGoal then most else efforts[level].Rounds)
                 (supply.Resources(duty.Step.Name.Value, efforts[level].HighestCost)
                  @ (if isGoal then
-                        [ Guessed(Structures.Guessing.Matches, 2); Extensionality ]
+                        [ Guessed(Structures.Guessing.Matches, 2); Extensionality; Coincidences ]
                     else
                         []))
         | reply -> reply

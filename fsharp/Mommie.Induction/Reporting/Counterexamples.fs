@@ -67,6 +67,7 @@ let private exhaustive (resources: Resource<Candidate> list) : Resource<Candidat
                 |> List.filter _.IsHypotheses
                 |> List.distinctBy LanguagePrimitives.PhysicalHash
         Extensionality
+        Coincidences
     ]
 
 /// A model with the fewest principals, up to a limit.
@@ -213,11 +214,14 @@ type private Description(problem: Problem, structure: Structure) =
                  @ [ "..." ])
             + "}"
 
-/// What the bindings show already, a constant collection as a whole, and arithmetic.
-let private isIncidental (term: Term) : bool =
+/// The members of the quorums and maps that the bindings spell out, a constant collection as a whole, and arithmetic.
+let private isIncidental (step: Step) (term: Term) : bool =
+    let isSpelledOut (collection: Term) (value: Value) : bool =
+        not value.IsScalar
+        && List.contains collection (subterms (domainOf value).Body @ subterms (valuesOf value).Body)
+
     match symbolsOf term |> List.map _.Meaning with
-    | (Meaning.Contains | Meaning.Lookup) :: Meaning.Auxiliary name :: _ ->
-        name.StartsWith("step", System.StringComparison.Ordinal)
+    | (Meaning.Contains | Meaning.Lookup) :: _ -> step.Bindings |> List.exists (snd >> isSpelledOut term.Arguments[0])
     | [ Meaning.Constant _ ] -> term.Sort.IsSet || term.Sort.IsMap || term.Sort.IsSeq
     | (Meaning.Product | Meaning.Quotient | Meaning.Remainder) :: _ -> true
     | _ -> false
@@ -231,11 +235,11 @@ let private quorumsOf (description: Description) (model: Model) : string list =
     ]
     |> List.distinct
 
-let private factsOf (description: Description) (select: Meaning -> bool) (model: Model) : string list =
+let private factsOf (description: Description) (step: Step) (select: Meaning -> bool) (model: Model) : string list =
     [
         for term in model.Applications do
             match term.Op with
-            | Op.Apply symbol when select symbol.Meaning && not (isIncidental term) ->
+            | Op.Apply symbol when select symbol.Meaning && not (isIncidental step term) ->
                 if term.Sort.IsBool then
                     description.Spelled term
                 else
@@ -353,12 +357,12 @@ let private describe
             |> Option.fold (fun _ obligation -> obligation.Span) duty.Step.Span
         Node = node
         Bindings = [ for name, value in duty.Step.Bindings -> name, description.TextOf value ]
-        Instance = factsOf description isInstance model
+        Instance = factsOf description duty.Step isInstance model
         Before =
             if duty.Step.Name.IsNone then
                 []
             else
-                factsOf description isFact model
+                factsOf description duty.Step isFact model
                 @ quorumsOf description model
                 @ falseFlags description duty
         Lies = liesOf description duty.Step

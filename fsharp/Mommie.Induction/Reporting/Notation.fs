@@ -150,7 +150,8 @@ and private application (style: Style) (symbol: Symbol) (arguments: Phrase list)
     let call (name: string) (operands: Phrase list) : Phrase =
         atom $"{name}({commas (List.map _.Text operands)})"
 
-    let field (node: Phrase) (name: string) : Phrase = atom $"{at atomLevel node}.{name}"
+    let field (node: Phrase) (name: string) : Phrase =
+        atom (Mommie.Core.Model.Outputs.spell (at atomLevel node) name)
 
     let index (collection: Phrase) (key: Phrase) : Phrase =
         atom $"{at atomLevel collection}[{key.Text}]"

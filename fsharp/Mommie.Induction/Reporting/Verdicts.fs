@@ -29,6 +29,21 @@ let needsOf (problem: Problem) (claim: Claim) (used: Premise list) : Premise lis
      |> List.filter (fun premise -> used |> List.exists (fun other -> other.Text = premise.Text)))
     @ IntegerLimits.premisesOf program claim
     @ [
+        let canFail =
+            problem.System.Steps |> List.exists (fun step -> step.Log.Obligations.Count > 0)
+
+        if Vocabulary.hasHistories program && (claim.IsInvariant || canFail) then
+            {
+                Text =
+                    "the application is deterministic: it starts alike at every node, and a result depends only on "
+                    + "the calls since that start"
+                    + (if program.Externs |> List.exists _.Kind.IsRestores then
+                           ", or since the last RESTORES and on its argument"
+                       else
+                           "")
+                Span = None
+            }
+
         if List.exists Mommie.Core.Model.Restarts.allowsDuplicates program.Models then
             { Text = "no duplicates"; Span = None }
     ]
@@ -135,6 +150,7 @@ type Reporter
         | Some reason ->
             problem.Stop.ThrowIfCancellationRequested()
             undecided (Obstacle.SolverFailed reason)
+        | None when checks |> List.exists _.IsVacuous -> undecided Obstacle.Contradictory
         | None ->
             Verdict.Proved
                 {

@@ -68,6 +68,17 @@ let rec closedParts (term: Term) : Term list =
                 yield! closedParts argument
     ]
 
+/// How often a term applies a function from principals to principals in a row.
+let rec private links (term: Term) : int =
+    term.Arguments
+    |> Array.fold
+        (fun most argument ->
+            if argument.Sort.IsPrincipal then
+                max most (1 + links argument)
+            else
+                most)
+        0
+
 /// What is known about a ground term.
 [<Sealed>]
 type Entry(node: Node, generation: int, shape: (Term * Term list) option) =
@@ -164,8 +175,8 @@ type Grounder(program: Program, prefix: string, emit: Node -> unit) =
     member private this.GenerationOfNew(term: Term) : int =
         match term.Op with
         | Op.Apply symbol when symbol.Meaning.IsAuxiliary -> this.Generation
-        // Each principal brings variables, which may name further principals.
-        | Op.Apply _ when term.Sort.IsPrincipal && term.ReadsState -> this.Generation
+        // Each principal brings variables, which may name further principals. So does a constant map such as `next[next[p]]`.
+        | Op.Apply _ when term.Sort.IsPrincipal && (term.ReadsState || links term >= 2) -> this.Generation
         | Op.Add
         | Op.Choice _ -> this.Generation
         | Op.Number _ ->

@@ -19,6 +19,7 @@ open Mommie.Induction.Sessions
 
 let private instancesPerRound: int = 10
 let private instancesPerUniversal: int = 40
+let private pairsPerRound: int = 8
 
 /// A closed formula that a query may assume.
 type IHypothesis =
@@ -37,6 +38,10 @@ type Resource<'h> =
     | AllCountingFacts
     /// stored collections that differ have a witness
     | Extensionality
+    /// so do any two that the model tells apart, which covers the arguments of relations and functions
+    | Coincidences
+    /// every member of each range of integers; short ranges are preferred
+    | WholeRanges
     /// formulas that a model should satisfy if it can
     | Preferences of (Model -> Term list)
 
@@ -61,6 +66,8 @@ type Question<'h> =
 type GroundProof<'h> =
     {
         Assertions: Node list
+        /// the assertion of the question's formula
+        Goal: Node
         Hypotheses: ('h * Node) list
         Premises: (Premise * Node) list
     }
@@ -241,18 +248,54 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
         let sets = List.ofSeq (Seq.map bounded model.Quorums)
         Counting.violatedFacts effort depth sets [| for row in principals -> row.Terms[0] |] isNew
 
+    /// The instance matters while its triggers do.
+    let extensional (triggers: Term list) (a: Term) (b: Term) : (int * Instance) option =
+        sameContents problem.System.Program a b
+        |> Option.map (fun same ->
+            generationAfter triggers,
+            {
+                Triggers = triggers
+                Formula = implies same (equal a b)
+            })
+        |> Option.filter (snd >> isNew)
+
     let extensionality (model: Model) : (int * Instance) list =
+        List.ofSeq model.Differences
+        |> List.choose (fun equation -> extensional [ equation ] equation.Arguments[0] equation.Arguments[1])
+
+    let coincidences (model: Model) : (int * Instance) list =
+        let mayAgree (a: Term) (b: Term) : bool =
+            sameContents problem.System.Program a b
+            |> Option.exists (fun same ->
+                Evaluation.evaluate (problem.Compiler true) model.Structure same <> ValueSome 0L)
+
+        let stored =
+            model.Collections
+            |> List.filter (fun term -> grounder.GenerationOf term <= depth)
+
+        seq {
+            for index, a in List.indexed stored do
+                for b in List.take index stored do
+                    if a.Sort = b.Sort && mayAgree a b then
+                        yield! Option.toList (extensional [ a; b ] a b)
+        }
+        |> Seq.truncate pairsPerRound
+        |> List.ofSeq
+
+    let wholeRanges (model: Model) (ranges: Ranges.Range list) : (int * Instance) list =
         [
-            for equation in model.Differences do
-                for same in
-                    Option.toList (sameContents problem.System.Program equation.Arguments[0] equation.Arguments[1]) ->
-                    generationAfter [ equation ],
-                    {
-                        Triggers = [ equation ]
-                        Formula = implies same equation
-                    }
+            for range in ranges do
+                yield!
+                    Ranges.cases model.ValueOf range
+                    |> Seq.map (fun case ->
+                        {
+                            Triggers = [ range.Formula ]
+                            Formula = implies case range.Formula
+                        })
+                    |> Seq.truncate (instancesPerRound * question.Rounds + 1)
+                    |> Seq.filter isNew
+                    |> Seq.map (fun instance -> 0, instance)
         ]
-        |> List.filter (snd >> isNew)
 
     let addAll (found: (int * Instance) list) : bool =
         List.iter addInstance found
@@ -297,6 +340,12 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
             | Hypotheses(most, candidates) -> assumeViolated model.Structure most (candidates model)
             | Depth limit -> draw (Guessed(Guessing.Elements, limit))
             | Extensionality -> addAll (extensionality model)
+            | Coincidences -> addAll (coincidences model)
+            | WholeRanges ->
+                let ranges = List.choose Ranges.rangeOf (List.ofSeq model.Universals)
+
+                prefer (List.collect Ranges.shortness ranges)
+                || addAll (wholeRanges model ranges)
             | Guessed(source, limit) ->
                 depth <- limit
                 guessing <- source
@@ -317,6 +366,7 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
     let proof (used: ('h * Node) list) : GroundProof<'h> =
         {
             Assertions = List.ofSeq assertions
+            Goal = (grounder.EntryOf question.Formula).Node
             Hypotheses = used
             Premises = List.ofSeq premises
         }

@@ -24,6 +24,7 @@ type Model(universe: Universe, grounder: Grounder, solver: IIncremental, keepsOc
     let quorums = ResizeArray<Term * bool * int64>()
     let atoms = ResizeArray<Term>()
     let differences = ResizeArray<Term>()
+    let collections = ResizeArray<Term>()
 
     let rec encode (value: ModelValue) : int64 =
         match value with
@@ -94,6 +95,9 @@ type Model(universe: Universe, grounder: Grounder, solver: IIncremental, keepsOc
 
     let rec justify (term: Term) : unit =
         if relevant.Add term then
+            if term.Sort.IsSet || term.Sort.IsSeq || term.Sort.IsMap then
+                collections.Add term
+
             match term.Op with
             | Op.And when not (holds term) -> justifyOne false term.Arguments
             | Op.Or when holds term -> justifyOne true term.Arguments
@@ -178,6 +182,15 @@ type Model(universe: Universe, grounder: Grounder, solver: IIncremental, keepsOc
     member _.Quorums: IReadOnlyList<Term * bool * int64> = quorums
     /// equations that are false
     member _.Differences: IReadOnlyList<Term> = differences
+
+    /// one term for each stored collection
+    member _.Collections: Term list =
+        collections
+        |> Seq.distinctBy (fun term -> term.Sort, valueOf term)
+        |> List.ofSeq
+
+    /// of a relevant term
+    member _.ValueOf(term: Term) : int64 = valueOf term
     /// the applications in the structure's tables
     member _.Applications: IReadOnlyList<Term> = atoms
 

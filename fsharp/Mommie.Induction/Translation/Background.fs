@@ -105,19 +105,15 @@ let private isDefinedAt (program: Program) (role: string, name: string) (argumen
             ]
     | _ -> isOwner
 
-/// Restoring what a READS without arguments has returned gives the history at which it was read.
+/// Restoring what a READS has returned gives the history at which it was read, if the program uses the two as a pair.
 let private restoration (program: Program) (name: string) (history: Term) (saved: Term) : Term =
-    let reads = program.Externs |> List.find (fun declared -> declared.Name = name)
-
     conj
         [
-            for restores in program.Externs do
-                if
-                    reads.Kind.IsReads
-                    && restores.Kind.IsRestores
-                    && Some restores.Parameters.Head.Type = reads.Result
-                then
-                    implies restoresFaithfully (equal (historyAfter restores.Name [ saved ]) history)
+            for pair in Restoration.pairsOf program do
+                if pair.Saves = name then
+                    implies
+                        (restoresFaithfully name pair.Restores)
+                        (equal (historyAfter pair.Restores [ saved ]) history)
         ]
 
 let private applicationFacts (program: Program) (symbol: Symbol) (term: Term) : Term =
@@ -141,6 +137,7 @@ let private applicationFacts (program: Program) (symbol: Symbol) (term: Term) : 
     | _ -> yes
 
 /// A formula that holds of a ground term. It mentions only simpler facts, so applying this repeatedly ends.
+/// It must not inspect the term's arguments: the cache of obligations applies it to placeholders.
 let factsAbout (program: Program) (term: Term) : Term =
     match term.Op with
     | Op.Apply symbol -> applicationFacts program symbol term

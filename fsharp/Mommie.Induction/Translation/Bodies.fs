@@ -43,6 +43,8 @@ type private Position =
         Maintained: (string * Term) list
         /// variables whose writes are collected, and applied when their loop ends
         Deferred: Map<string, ResizeArray<Effect<Write>>>
+        /// for each enclosing loop, the sets that it reads but only adds to, with what it adds
+        Growing: (string * ResizeArray<Effect<Value>>) list
         Publications: ResizeArray<Effect<Publication>>
     }
 
@@ -156,6 +158,13 @@ let private assign (at: Position) (name: string) (value: Expr) : Position =
     let translated (e: Expr) : Value =
         coerce (sortOfValue at.Env.Variables[name]) (Expressions.translate at.Env e)
 
+    for grown, additions in at.Growing do
+        if grown = name then
+            additions.AddRange
+                [
+                    for added in Option.toList (addedTo name value) -> effectAt at (translated added)
+                ]
+
     match at.Deferred.TryFind name, addedTo name value with
     | None, _ -> withVariable name (translated value) at
     | Some writes, Some added ->
@@ -205,18 +214,21 @@ let private assumedBy (at: Position) (invariant: Maintenance) : (string * Term) 
     at.Maintained
     |> List.filter (fun (label, _) -> invariant.Name <> Outcome.LoopGhostTypes || label = invariant.Name)
 
-let private check (at: Position) (failure: string) (invariant: Maintenance) (condition: Term) : unit =
+let private check (at: Position) (failure: string) (visited: Value) (invariant: Maintenance) : unit =
+    let condition, sources = invariant.Holds at.Env visited
+
     at.Env.Log.LoopChecks.Add
         {
             Label = invariant.Name
             Check =
                 {
                     Span = invariant.At
-                    Failure = $"{invariant.Name} {failure}"
+                    Failure = failure
                     Variables = at.Env.Scope
                     Path = conj (at.Env.Path @ List.map snd (assumedBy at invariant))
                     Condition = condition
                 }
+            Sources = sources
             Preceding = at.Env.Log.LoopFacts.Count
             Assumed = List.map fst (assumedBy at invariant)
         }
@@ -225,6 +237,17 @@ let private check (at: Position) (failure: string) (invariant: Maintenance) (con
 let private conclude (at: Position) (invariant: Maintenance) (fact: Term) : unit =
     let reached = conj (at.Env.Path @ List.map snd (assumedBy at invariant))
     at.Env.Log.LoopFacts.Add((invariant.Name, forall at.Env.Scope (implies reached fact)))
+
+/// A set that a loop only adds to ends with all that any iteration has added. Nothing else relates the values inside an iteration,
+/// such as the fields that it publishes, to those after the loop.
+let private retained (env: Env) (final: Value) (additions: Effect<Value> seq) : Term =
+    conj
+        [
+            for added in additions ->
+                everyMember (domainOf added.What) (domainOf final).At
+                |> implies added.Condition
+                |> forall (List.except env.Scope added.Vars)
+        ]
 
 /// What a loop has visited at each point, and what is known of that before an arbitrary iteration.
 type private Progress =
@@ -345,7 +368,7 @@ and private loop
 
     let isReal (name: string) : bool =
         at.Node.Variables |> List.exists (fun v -> v.Name = name)
-        && not (Proofs.adds at.Env.Program at.Node.Role name)
+        && not (Proofs.adds at.Env.Program at.Node.Role name || Outputs.isRecord at.Node name)
 
     let after (count: Term) (position: Position) : Position =
         (position, others)
@@ -366,19 +389,32 @@ and private loop
         accumulators
         |> List.fold (fun known name -> Map.add name (ResizeArray()) known) at.Deferred
 
+    let invariants = maintenanceOf at.Env at.Node (statement, body) others
+
+    let growing =
+        [
+            for name in List.filter (onlyGrows at.Env body) others do
+                for invariant in invariants |> List.filter _.Reads.Contains(name) |> List.truncate 1 ->
+                    name, invariant, ResizeArray()
+        ]
+
     let inner =
         { at with
             Env = at.Env |> under [ var ] |> binding [ (binder.Name, Scalar item) ]
             Deferred = deferred
+            Growing = at.Growing @ [ for name, _, additions in growing -> name, additions ]
         }
 
     let before = after (variable var) (entering (keys.At(variable var)) inner)
     let exit = after (lengthOf collection) at
 
-    match maintenanceOf at.Env at.Node (statement, body) others with
-    | [] -> run before body |> ignore
-    | invariants ->
+    if invariants.IsEmpty then
+        run before body |> ignore
+    else
         maintain (at, before, exit) (progressOf before.Env isOrdered collection (variable var)) invariants body
+
+    for name, invariant, additions in growing do
+        conclude at invariant (retained at.Env exit.Env.Variables[name] additions)
 
     (exit, accumulators)
     ||> List.fold (fun position name ->
@@ -399,10 +435,9 @@ and private maintain
     (body: Statement list)
     : unit =
     let holdsAt (position: Position) (visited: Value) (invariant: Maintenance) : Term =
-        invariant.Holds position.Env visited
+        fst (invariant.Holds position.Env visited)
 
-    for invariant in invariants do
-        check entry "on entry" invariant (holdsAt entry progress.AtEntry invariant)
+    List.iter (check entry Outcome.OnEntry progress.AtEntry) invariants
 
     let current =
         [
@@ -417,8 +452,7 @@ and private maintain
             }
             body
 
-    for invariant in invariants do
-        check after "after an iteration" invariant (holdsAt after progress.After invariant)
+    List.iter (check after "after an iteration" progress.After) invariants
 
     for invariant, (_, formula) in List.zip invariants current do
         conclude before invariant formula
@@ -433,6 +467,7 @@ let effectsOf (env: Env) (node: Node) (body: Statement list) : Map<string, Value
             Branch = []
             Maintained = []
             Deferred = Map.empty
+            Growing = []
             Publications = ResizeArray()
         }
 

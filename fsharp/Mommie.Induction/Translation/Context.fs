@@ -39,6 +39,8 @@ type LoopCheck =
     {
         Label: string
         Check: Obligation
+        /// the formulas whose conjunction is the condition, each with the conjunct of the invariant that it comes from
+        Sources: (Term * Expr) list
         /// how many of the step's `LoopFacts` precede it, and may be assumed
         Preceding: int
         /// the invariants that its path assumes

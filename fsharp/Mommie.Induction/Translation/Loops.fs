@@ -57,6 +57,14 @@ let isAccumulator (env: Env) (node: Node) (body: Statement list) (name: string) 
        | [ { Node = Assign _ | AssignAt _ } ] -> direct = 0
        | _ -> false
 
+/// Whether each of the loop's writes to the variable is `x <- x UNION e`.
+let onlyGrows (env: Env) (body: Statement list) (name: string) : bool =
+    writesTo env body name
+    |> List.forall (fun statement ->
+        match statement.Node with
+        | Assign(_, value) -> (addedTo name value).IsSome
+        | _ -> false)
+
 /// The constant that every iteration adds to the variable, if nothing else in the loop writes it.
 let private strideOf (env: Env) (body: Statement list) (name: string) : int64 option =
     let isCounter (e: Expr) : bool = e.Node = Variable name
@@ -95,8 +103,8 @@ let carried
         Entries(lambda "k" keys.Parameter.Sort (fun k -> disj [ keys.At k; (domainOf later).At k ]), valuesOf later)
     | _ -> unknown ()
 
-/// That the invariant is defined and true. `entry` is the environment before the loop.
-let private holds (entry: Env) (env: Env) (visited: Value) (invariant: LoopInvariant) : Term =
+/// That each conjunct of the invariant is defined, and then that each is true. `entry` is the environment before the loop.
+let private holds (entry: Env) (env: Env) (visited: Value) (invariant: LoopInvariant) : (Term * Expr) list =
     let log = Log env.Log.NextUnknown
 
     let olds =
@@ -111,15 +119,25 @@ let private holds (entry: Env) (env: Env) (visited: Value) (invariant: LoopInvar
                 IsQuiet = false
             }
 
-    let value = Expressions.formula inner invariant.Maintained
-    env.Log.Approximations.AddRange log.Approximations
+    let translate (before: Env) (conjunct: Expr) : ((Term * Expr) list * (Term * Expr)) * Env =
+        log.Obligations.Clear()
+        let value = Expressions.formula before conjunct
 
-    conj
-        [
-            for o in log.Obligations do
-                forall (List.except env.Scope o.Variables) (implies o.Path o.Condition)
-            value
-        ]
+        let defined =
+            [
+                for o in log.Obligations ->
+                    forall (List.except env.Scope o.Variables) (implies o.Path o.Condition), conjunct
+            ]
+
+        (defined, (value, conjunct)), assuming value before
+
+    let defined, values =
+        List.mapFold translate inner (Walk.conjuncts invariant.Maintained)
+        |> fst
+        |> List.unzip
+
+    env.Log.Approximations.AddRange log.Approximations
+    List.concat defined @ values
 
 /// That a ghost's value is one of its type.
 let hasType (program: Program) (declared: Types.Type) (value: Value) : Term =
@@ -137,7 +155,10 @@ type Maintenance =
     {
         Name: string
         At: Mommie.Core.Text.Span
-        Holds: Env -> Value -> Term
+        /// the variables that a written invariant names
+        Reads: Set<string>
+        /// the formula, and its parts by the conjuncts that were written
+        Holds: Env -> Value -> Term * (Term * Expr) list
     }
 
 /// The loop's written invariants. If it carries ghosts of the proof file, the first says that they keep their types.
@@ -164,12 +185,25 @@ let maintenanceOf
                 {
                     Name = Outcome.LoopGhostTypes
                     At = loop.Span
-                    Holds = typed
+                    Reads = Set.empty
+                    Holds = fun env visited -> typed env visited, []
                 }
         for invariant in Proofs.invariantsOf body ->
             {
                 Name = invariant.Label
                 At = invariant.Maintained.Span
-                Holds = fun env visited -> holds entry env visited invariant
+                Reads =
+                    set
+                        [
+                            for e in Walk.all invariant.Maintained do
+                                match e.Node with
+                                | Variable name
+                                | NodeVariable(_, _, name) -> name
+                                | _ -> ()
+                        ]
+                Holds =
+                    fun env visited ->
+                        let parts = holds entry env visited invariant
+                        conj (List.map fst parts), parts
             }
     ]

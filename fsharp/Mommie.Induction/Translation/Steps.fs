@@ -106,6 +106,11 @@ let private running (env: Env) (node: Node) (body: Statement list) (step: Step) 
 let private adding (symbol: Symbol) (tuple: Term list) : Symbol * Update =
     update symbol (fun old arguments -> disj [ old; conj (List.map2 equal arguments tuple) ])
 
+/// A proof file may declare a ghost of that name, which is an ordinary one.
+let private hasStartedVariable (program: Program) (node: Node) : bool =
+    Proofs.adds program node.Role Proofs.Started
+    && node.Variables |> List.exists (fun v -> v.Name = Proofs.Started && not v.Ghost)
+
 /// The environment of a step at an honest node that has, or has not, run its INIT.
 let private atNode (env: Env) (node: Node) (me: Var) (hasStarted: bool) : Env =
     let self = variable me
@@ -120,6 +125,9 @@ let private atNode (env: Env) (node: Node) (me: Var) (hasStarted: bool) : Env =
             runsNode env.Program node.Role self
             if node.Init.IsSome then
                 equal (apply (startedSymbol env.Program node.Role) [ self ]) (truth hasStarted)
+            // The proof's STARTED changes with that symbol: both start false, INIT sets them, and a restart resets them.
+            if node.Init.IsSome && hasStartedVariable env.Program node then
+                equal (termOf (Map variables).[Proofs.Started]) (truth hasStarted)
         ]
 
     assuming
@@ -326,10 +334,8 @@ let ofRestart (top: Env) (node: Node) (clause: Fault) : Step =
             yield! List.choose (firedSymbol program node) node.Transitions
         ]
 
-    let subset = if clause.Role = node.Role then "" else "_" + clause.Role
-
     {
-        Name = Some $"{node.Role}.{Mommie.Core.Syntax.Spelling.faultName clause.Kind}{subset}"
+        Name = Some(StepNames.ofRestart node clause)
         Span = clause.Span
         Parameters = [ me ]
         Guard = conj env.Path

@@ -86,17 +86,18 @@ let private axiomsOf (env: Env) : Axiom list =
                             Span = None
                         }
             }
-        if hasHistories env.Program then
-            yield
-                {
-                    Formula = restoresFaithfully
-                    Premise =
-                        Some
-                            {
-                                Text = "after restoring what it has saved, the application behaves as it did then"
-                                Span = None
-                            }
-                }
+        for pair in Restoration.pairsOf env.Program ->
+            {
+                Formula = restoresFaithfully pair.Saves pair.Restores
+                Premise =
+                    Some
+                        {
+                            Text =
+                                $"{Outcome.RestorationPrefix} {pair.Restores}({pair.Saves}()), "
+                                + $"the application behaves as it did when {pair.Saves} was called"
+                            Span = None
+                        }
+            }
     ]
 
 let private ghostTypes (env: Env) : Invariant option =

@@ -195,7 +195,9 @@ let countSymbol (program: Program) (role: string) (name: string) : Symbol =
 
 let historySort: Sort = Sort.Opaque Proofs.History
 let emptyHistory: Term = untyped Meaning.EmptyHistory historySort []
-let restoresFaithfully: Term = untyped Meaning.RestoresFaithfully Sort.Bool []
+
+let restoresFaithfully (saves: string) (restores: string) : Term =
+    untyped (Meaning.RestoresFaithfully(saves, restores)) Sort.Bool []
 
 /// Whether the proof speaks of histories. Otherwise the results of EXTERNs that are not PURE are arbitrary.
 let hasHistories (program: Program) : bool =

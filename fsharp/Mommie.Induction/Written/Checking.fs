@@ -27,19 +27,18 @@ type Checker(sessions: Session list, catalogue: Catalogue, aids: Aids, request: 
     let outcomes = ConcurrentDictionary<Task, Outcome>(HashIdentity.Reference)
     let times = ConcurrentDictionary<string, TimeSpan>()
     let recorded = Records.readUses aids.Uses
-    let cache = Records.readCache aids.Cache
-    let background = lazy (Records.backgroundOf problem.System aids.Salt)
+    let cache = Cache.read aids.Cache
+    let digester = Cache.Keys(problem.System, aids.Salt)
     let digests = ConcurrentDictionary<Candidate, string>(HashIdentity.Reference)
     let keys = ConcurrentDictionary<Task, string>(HashIdentity.Reference)
 
     let digestOf (hypothesis: Candidate) : string =
-        digests.GetOrAdd(hypothesis, fun h -> Digests.ofTerm h.Formula)
+        digests.GetOrAdd(hypothesis, fun h -> digester.OfFormula h.Formula)
 
-    let keyOf (task: Task) : string =
-        keys.GetOrAdd(task, Records.keyOf background.Value)
+    let keyOf (task: Task) : string = keys.GetOrAdd(task, digester.OfTask)
 
     let recordedFor (task: Task) : string list =
-        [ task.StepName; shortName task.StepName ]
+        [ task.StepName; StepNames.short task.StepName ]
         |> List.tryPick (fun step -> recorded.TryFind(task.Goal, step))
         |> Option.defaultValue []
 
@@ -128,6 +127,9 @@ type Checker(sessions: Session list, catalogue: Catalogue, aids: Aids, request: 
            |> List.concat)
         |> List.distinct
 
+    let isVacuous (task: Task) : bool =
+        outcomes[task].Sections |> List.exists _.IsVacuous
+
     let isOpen (goal: Goal) : bool =
         goal.Tasks |> List.exists (fun task -> (usesOf outcomes[task].Status).IsNone)
 
@@ -143,6 +145,7 @@ type Checker(sessions: Session list, catalogue: Catalogue, aids: Aids, request: 
                                 Tasks =
                                     goal.Tasks
                                     |> List.filter (fun task -> aids.Only |> Option.forall ((|>) task.StepName))
+                                    |> List.filter (fun _ -> not (List.contains name aids.Given))
                             }
 
                         goals[name]
@@ -210,6 +213,7 @@ type Checker(sessions: Session list, catalogue: Catalogue, aids: Aids, request: 
 
     member _.OutcomeOf(task: Task) : Outcome = outcomes[task]
     member _.IsOpen(goal: Goal) : bool = isOpen goal
+    member _.IsVacuous(goal: Goal) : bool = List.exists isVacuous goal.Tasks
     member _.UsedBy(goal: Goal) : string list = usedBy goal
 
     member _.TimeOf(goal: Goal) : TimeSpan =
@@ -237,7 +241,8 @@ type Checker(sessions: Session list, catalogue: Catalogue, aids: Aids, request: 
                         ]
 
                     let isReplaced (step: string) : bool =
-                        fresh |> List.exists (fun (other, _) -> step = other || step = shortName other)
+                        fresh
+                        |> List.exists (fun (other, _) -> step = other || step = StepNames.short other)
 
                     let kept =
                         [
@@ -258,14 +263,15 @@ type Checker(sessions: Session list, catalogue: Catalogue, aids: Aids, request: 
         let entries =
             [
                 for task in goals.Values |> Seq.filter isAccepted |> Seq.collect _.Tasks do
-                    if (usesOf outcomes[task].Status).IsSome then
+                    // The next run has to find a contradiction again.
+                    if (usesOf outcomes[task].Status).IsSome && not (isVacuous task) then
                         keyOf task,
                         ({
                             Hypotheses = List.map digestOf outcomes[task].Used
                             Premises = outcomes[task].Needs |> List.distinct |> List.map indexOf
                         }
-                        : Records.Entry)
+                        : Cache.Entry)
             ]
 
         // Earlier entries stay, up to a limit, so that undoing a change costs nothing.
-        Records.printCache (Map((if cache.Count > 20_000 then [] else Map.toList cache) @ entries))
+        Cache.print (Map((if cache.Count > 20_000 then [] else Map.toList cache) @ entries))

@@ -42,6 +42,7 @@ type Reporter
             Lemma = task.Goal
             Step = task.StepName
             Status = (checker.OutcomeOf task).Status
+            Detail = (checker.OutcomeOf task).Stuck |> Option.fold (fun _ -> _.Detail) ""
         }
 
     /// Each goal's own script, and why the solver rejects it, if it does.
@@ -182,6 +183,8 @@ type Reporter
             | Some reason, _ ->
                 problem.Stop.ThrowIfCancellationRequested()
                 Verdicts.undecided (Obstacle.SolverFailed reason)
+            // Every hypothesis is proved, so it holds in the initial state of any instance. If they contradict the premises, there is none.
+            | None, [] when List.exists checker.IsVacuous parts -> Verdicts.undecided Obstacle.Contradictory
             | None, [] -> proved goal parts
             | None, missing -> Verdicts.undecided (Obstacle.Waiting(List.map _.Title missing))
 

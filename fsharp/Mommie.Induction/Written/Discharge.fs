@@ -46,6 +46,9 @@ let resourcesOf (given: Candidate list) (tiers: Candidate list list) : Resource<
             Extensionality
             Depth 2
             yield! sources
+
+        Guessed(Guessing.Matches, deepest)
+        Coincidences
     ]
 
 let private named (hypotheses: Candidate list) : string list =

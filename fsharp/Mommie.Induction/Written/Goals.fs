@@ -5,15 +5,12 @@ open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Induction
 open Mommie.Induction.Outcome
+open Mommie.Induction.StepNames
 open Mommie.Induction.Terms
 open Mommie.Induction.Formulas
 open Mommie.Induction.Context
 open Mommie.Induction.TransitionSystem
 open Mommie.Induction.Candidates
-
-/// The step of the obligation that a lemma holds in the initial state.
-[<Literal>]
-let Initially = "initially"
 
 /// One case of an obligation, with the facts about the loops before it.
 type Case =
@@ -22,6 +19,8 @@ type Case =
         Facts: Candidate list
         /// the loop invariants that the duty's context assumes
         Assumed: string list
+        /// as in `ObligationResult`
+        Detail: string
     }
 
 /// One goal at one step.
@@ -55,9 +54,6 @@ let nameOf (hypothesis: Candidate) : string =
     | Origin.Written invariant -> invariant.Name
     | Origin.Loop label -> label
     | _ -> ""
-
-/// The step's name without its role.
-let shortName (step: string) : string = step.Substring(step.IndexOf '.' + 1)
 
 let private maxCases: int = 12
 
@@ -109,6 +105,36 @@ let private casesOf (ground: GroundStep) (ways: (Var list * Term) list) : Case l
                     Duty = duty
                     Facts = facts
                     Assumed = []
+                    Detail = ""
+                }
+    ]
+
+/// The cases of one check of a loop invariant.
+let private loopCases (program: Program) (ground: GroundStep) (check: LoopCheck) : Case list =
+    let detailOf (conjunct: Term) : string =
+        check.Sources
+        |> List.tryFind (fun (part, _) -> part = no || List.contains conjunct (conjuncts part))
+        |> Option.fold
+            (fun _ (_, source) -> $"`{Mommie.Core.Semantics.Show.expr program source}` {check.Check.Failure}")
+            check.Check.Failure
+
+    [
+        for conjunct in conjuncts check.Check.Condition do
+            for vars, violation in violations [] (neg conjunct) ->
+                let detail = detailOf conjunct
+
+                {
+                    Duty =
+                        dutyAt
+                            ground
+                            { check.Check with
+                                Failure = $"{check.Label}: {detail}"
+                                Variables = check.Check.Variables @ vars
+                                Condition = neg violation
+                            }
+                    Facts = List.take check.Preceding (factsOf ground)
+                    Assumed = check.Assumed
+                    Detail = detail
                 }
     ]
 
@@ -160,11 +186,14 @@ type Catalogue(system: TransitionSystem, requested: string list, refuted: string
         let step = stepName ground
         let hints = Proofs.hintsFor program name
 
-        let hinted (wanted: string option) =
-            hints |> List.filter (fst >> (=) wanted) |> List.collect snd
+        let hinted (applies: string option -> bool) : string list =
+            hints |> List.filter (fst >> applies) |> List.collect snd
 
         let chosen =
-            [ hinted (Some(shortName step)); hinted None ]
+            [
+                hinted (Option.exists (selectedBy program >> List.contains step))
+                hinted Option.isNone
+            ]
             |> List.tryFind (List.isEmpty >> not)
 
         {
@@ -206,6 +235,7 @@ type Catalogue(system: TransitionSystem, requested: string list, refuted: string
                                 }
                             Facts = []
                             Assumed = []
+                            Detail = ""
                         }
 
                     [ task invariant.Name [] still (lazy (List.map case ways)) ]
@@ -222,18 +252,7 @@ type Catalogue(system: TransitionSystem, requested: string list, refuted: string
             [
                 for check in ground.Closed.Log.LoopChecks do
                     if check.Label = label then
-                        for vars, violation in conjuncts check.Check.Condition |> List.collect (neg >> violations []) ->
-                            {
-                                Duty =
-                                    dutyAt
-                                        ground
-                                        { check.Check with
-                                            Variables = check.Check.Variables @ vars
-                                            Condition = neg violation
-                                        }
-                                Facts = List.take check.Preceding (factsOf ground)
-                                Assumed = check.Assumed
-                            }
+                        yield! loopCases program ground check
             ]
 
         {
@@ -258,6 +277,7 @@ type Catalogue(system: TransitionSystem, requested: string list, refuted: string
                         Duty = dutyAt ground obligation
                         Facts = facts
                         Assumed = []
+                        Detail = ""
                     }
             ]
             |> List.distinctBy _.Duty.Formula

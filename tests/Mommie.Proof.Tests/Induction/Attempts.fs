@@ -36,6 +36,7 @@ let private verdict (budget: TimeSpan) (samples: Sample list) (program: Program)
             Lemmas = Lemmas.Inferred(fun () -> samples)
             TimeLimit = TimeSpan.FromHours 1.0
             Workers = 1
+            Explains = true
             Cancel = exhausted.Token
             Report = ignore
         }
@@ -97,6 +98,7 @@ let check (aids: Aids) (program: Program) (names: string list) : Outcome.Result 
             Lemmas = Lemmas.Written aids
             TimeLimit = TimeSpan.FromHours 1.0
             Workers = 1
+            Explains = true
             Cancel = CancellationToken.None
             Report = ignore
         }

@@ -6,12 +6,13 @@ open Expecto
 open Mommie.Core.Model.Tree
 open Mommie.Checking
 open Mommie.Checking.Refutation
+open Mommie.Induction
 open Mommie.Testing
 
-let private seeds: int list =
+let private seedsOr (quick: int list) : int list =
     match (string (Environment.GetEnvironmentVariable "MOMMIE_SEEDS")).Split ':' with
     | [| first; count |] -> List.init (int count) ((+) (int first))
-    | _ -> Tier.pick [ 1..12 ] [ 1..2000 ]
+    | _ -> Tier.pick quick [ 1..2000 ]
 
 /// The lemmas and loop invariants that an unreduced search refutes first, in each MODEL.
 let private violated (program: Program) : string list =
@@ -48,40 +49,41 @@ type private Score =
         HasFalseLemma: bool
     }
 
-/// A search stops at the first violation, so the proved claims are checked without the others.
+/// The proof without what is not proved. A search stops at the first violation, so the proved claims are checked without the others.
+let private onlyProved (proved: Set<string>) (proof: LoopPrograms.Proof) : LoopPrograms.Proof =
+    { proof with
+        Lemmas = proof.Lemmas |> List.filter (fst >> proved.Contains)
+        Loops =
+            LoopPrograms.labelled proof
+            |> List.filter (fst >> proved.Contains)
+            |> List.map snd
+    }
+
+let private falseProof (seed: int) (text: string) (kept: LoopPrograms.Proof) : string option =
+    (if kept.Lemmas.IsEmpty && kept.Loops.IsEmpty then
+         []
+     else
+         violated (Attempts.combined text (LoopPrograms.print kept)))
+    |> List.tryHead
+    |> Option.map (fun name -> $"seed {seed}: {name} is proved and violated\n{text}\n{LoopPrograms.print kept}")
+
 let private trial (seed: int) : Score =
     let text, proof = LoopPrograms.generate seed
     let whole = Attempts.combined text (LoopPrograms.print proof)
 
-    let proved =
-        Set(Attempts.provedIn (Attempts.check Attempts.plain whole (Attempts.lemmasOf whole)))
-
     let kept =
-        { proof with
-            Lemmas = proof.Lemmas |> List.filter (fst >> proved.Contains)
-            Loops =
-                LoopPrograms.labelled proof
-                |> List.filter (fst >> proved.Contains)
-                |> List.map snd
-        }
+        onlyProved (Set(Attempts.provedIn (Attempts.check Attempts.plain whole (Attempts.lemmasOf whole)))) proof
 
     {
-        FalseProof =
-            (if proved.IsEmpty then
-                 []
-             else
-                 violated (Attempts.combined text (LoopPrograms.print kept)))
-            |> List.tryHead
-            |> Option.map (fun name -> $"seed {seed}: {name} is proved and violated\n{text}\n{LoopPrograms.print kept}")
+        FalseProof = falseProof seed text kept
         Proved = kept.Lemmas.Length
         ProvedLoops = kept.Loops.Length
         HasFalseLemma = seed % 100 < 13 && not (violated whole).IsEmpty
     }
 
-[<Tests>]
-let tests: Test =
+let private soundness: Test =
     test "no random proof file proves what the checker violates" {
-        let scores = List.map trial seeds
+        let scores = List.map trial (seedsOr [ 101..112 ])
         let lemmas, loops = List.sumBy _.Proved scores, List.sumBy _.ProvedLoops scores
         let refuted = (scores |> List.filter _.HasFalseLemma).Length
 
@@ -93,3 +95,55 @@ let tests: Test =
         Expect.isGreaterThan (4 * loops) scores.Length "proved loop invariants"
         Expect.isTrue (scores |> List.exists _.HasFalseLemma) "false lemmas are among those tried"
     }
+
+/// What an edit between two runs showed.
+type private EditScore =
+    {
+        Fault: string option
+        Reused: int
+        /// claims that the edit took from proved to undecided
+        Lost: int
+    }
+
+let private editTrial (seed: int) : EditScore =
+    let first, (text, proof) = EditedPrograms.generate seed
+
+    let check (cache: string) (program: string, parts: LoopPrograms.Proof) : Outcome.Result =
+        let whole = Attempts.combined program (LoopPrograms.print parts)
+        Attempts.check { Attempts.plain with Cache = cache } whole (Attempts.lemmasOf whole)
+
+    let before = check "" first
+    let cached = check before.Cache (text, proof)
+    let proved = Set(Attempts.provedIn cached)
+    let reused = cached.Obligations |> List.filter _.Status.IsUnchanged |> List.length
+
+    let fresh =
+        if reused = 0 then
+            proved
+        else
+            Set(Attempts.provedIn (check "" (text, proof)))
+
+    {
+        Fault =
+            falseProof seed text (onlyProved proved proof)
+            |> Option.orElse (
+                Some
+                    $"seed {seed}: %A{proved} with the cache, and %A{fresh} without\n{text}\n{LoopPrograms.print proof}"
+                |> Option.filter (fun _ -> proved <> fresh)
+            )
+        Reused = reused
+        Lost = (Set(Attempts.provedIn before) - fresh).Count
+    }
+
+let private edits: Test =
+    test "after a random edit, the cache changes no verdict" {
+        let scores = List.map editTrial (seedsOr [ 20..27 ])
+        let reused, lost = List.sumBy _.Reused scores, List.sumBy _.Lost scores
+        printfn $"{scores.Length} edits: {reused} obligations reused, {lost} proofs lost to the edit"
+        Expect.isEmpty (scores |> List.choose _.Fault |> List.truncate 3 |> String.concat "\n") "faults"
+        Expect.isGreaterThan reused scores.Length "reused obligations"
+        Expect.isGreaterThan lost 0 "lost proofs"
+    }
+
+[<Tests>]
+let tests: Test = testList "random proofs" [ soundness; edits ]

@@ -36,9 +36,23 @@ let private claims: (string * string list) list =
             "Validity"
             "SameState"
             "ExactlyOnce"
+            "Earned"
+            "OneResult"
+            "CallOrder"
             "FreshReads"
+            "ReadOrder"
         ]
-        "PbftService2", [ "Agreement"; "Locked"; "Validity"; "ExactlyOnce"; "FreshStamps" ]
+        "PbftService2",
+        [
+            "Agreement"
+            "Locked"
+            "Validity"
+            "ExactlyOnce"
+            "FreshStamps"
+            "OneResult"
+            "Earned"
+            "CallOrder"
+        ]
     ]
 
 /// Each bug, its edit, and the lemma and step whose obligation it leaves open.
@@ -91,8 +105,34 @@ let private raft2Bugs: (string * (string * string) * (string * string)) list =
         "a read index without a commit in the term", (" && termAt(applied) == term }", " }"), ("Indices", "Attest")
         "a read without a majority",
         ("ANDWHEN [R >= majority(), ME, NOONE] Witness", "ANDWHEN [R >= 1, ME, NOONE] Witness"),
-        ("Served", "Confirm")
-        "a read that accepts an earlier round", (" && x.n >= asking", ""), ("Served", "Confirm")
+        ("Reports", "Confirm")
+        "a read that accepts an earlier round", (" && x.n >= asking", ""), ("Reports", "Confirm")
+        "a Reply to all clients", ("[ME, c, NOONE] Reply(", "[ME, C, NOONE] Reply("), ("Replies", "Answer")
+        "an answer with the previous result",
+        ("answers[q.client] <- res;", "answers[q.client] <- GET(answers, q.client, res);"),
+        ("applyUpTo.e#4", "Commit")
+        "a read that is reported when it begins",
+        ("    PUBLISH [ME, R, NOONE] Probe(asking);\n",
+         "    PUBLISH [ME, R, NOONE] Probe(asking);\n    EMIT readable(asking);\n"),
+        ("Reports", "Ask")
+        "a read that is reported before it is applied",
+        ("    applyUpTo(x.index);\n    confirmed <- x.n;\n    EMIT readable(x.n);\n",
+         "    EMIT readable(x.n);\n    applyUpTo(x.index);\n    confirmed <- x.n;\n"),
+        ("Reports", "Confirm")
+        "a client that accepts an earlier Reply",
+        ("r.stamp > completed && r.stamp == issued", "issued > completed && r.stamp > 0"),
+        ("Told", "Accept")
+    ]
+
+let private pbft2Bugs: (string * (string * string) * (string * string)) list =
+    [
+        "state transfer without the answers", ("      answers <- k.answers;\n", ""), ("EarnedTables", "Transfer")
+        "an answer with the previous result",
+        ("        answers[q.client] <- res;\n", "        answers[q.client] <- GET(answers, q.client, res);\n"),
+        ("Execute.q#12", "Execute")
+        "a client that accepts f Replies",
+        ("[R >= f + 1, ME, NOONE] Reply", "[R >= f, ME, NOONE] Reply"),
+        ("Told", "Accept")
     ]
 
 /// Every STABLE variable, in the order of its program, with the role and a lemma that its loss in a restart breaks.
@@ -146,7 +186,10 @@ let private bugTest
         Tier.longUnless (bug = "ignored locks")
         let text = (read $"{service}.mommie").ReplaceLineEndings "\n"
         Expect.equal (text.Split right).Length 2 "the edit applies once"
-        let holds = holds service (lemma, $"Replica.{step}")
+
+        let holds =
+            holds service (lemma, (if step = "Accept" then "Client." else "Replica.") + step)
+
         Expect.isTrue (holds text) "without the bug"
         Expect.isFalse (holds (text.Replace(right, wrong))) "with the bug"
     }
@@ -169,7 +212,8 @@ let tests: Test =
                 "seeded bugs"
                 (List.map (bugTest "RaftService") raftBugs
                  @ List.map (bugTest "PbftService") pbftBugs
-                 @ List.map (bugTest "RaftService2") raft2Bugs)
+                 @ List.map (bugTest "RaftService2") raft2Bugs
+                 @ List.map (bugTest "PbftService2") pbft2Bugs)
             testList
                 "STABLE variables"
                 (stableVariables

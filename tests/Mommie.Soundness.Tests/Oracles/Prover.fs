@@ -23,6 +23,7 @@ let private proofOf (solver: Solver.ISolver) (program: Program) (claim: Outcome.
             Lemmas = Outcome.Lemmas.Inferred(fun () -> [])
             TimeLimit = TimeSpan.FromHours 1.0
             Workers = 1
+            Explains = true
             Cancel = deadline.Token
             Report = ignore
         }

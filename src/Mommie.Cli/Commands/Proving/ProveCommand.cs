@@ -177,7 +177,7 @@ internal static class ProveCommand
             report = Verifier.Prove(source, options, progress, session.Terminal.Interrupted);
 
         renderer.Verification(report, verbose: mode.Explains);
-        if (proof is not null && report.Induction is { Obligations.Count: > 0 } induction)
+        if (proof is not null && report.Induction is { Uses.Length: > 0 } induction)
             Remember(session, renderer, proof, cache, induction);
         if (proofs is not null)
             WriteProofs(session, renderer, proofs, report);

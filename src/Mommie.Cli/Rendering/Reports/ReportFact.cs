@@ -16,13 +16,14 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
     /// <summary>What the prover left out.</summary>
     internal static IEnumerable<ReportFact> Of(InductionReport induction)
     {
-        if (induction.Obligations.Count > 0)
+        var obligations = induction.Obligations.Where(o => o.Status != "no obligation").ToList();
+        if (obligations.Count > 0)
             yield return new(
                 "obligations",
                 string.Join(
                     ", ",
-                    induction
-                        .Obligations.CountBy(o =>
+                    obligations
+                        .CountBy(o =>
                             o.IsOpen ? "open"
                             : o.Status == "holds" ? "checked"
                             : o.Status

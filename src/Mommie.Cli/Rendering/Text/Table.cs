@@ -20,7 +20,7 @@ internal sealed class Table(params string[] headings)
     internal IEnumerable<string> Lines(Style style)
     {
         var names = headings.Select(h => h.TrimEnd('>')).ToArray();
-        var widths = names.Select((name, i) => Math.Max(name.Length, rows.Max(r => r.Cells[i].Length))).ToArray();
+        var widths = names.Select((name, i) => rows.Select(r => r.Cells[i].Length).Append(name.Length).Max()).ToArray();
         yield return style.Faint(Row(names, -1, text => text));
         foreach (var (cells, marked, mark) in rows)
             yield return Row(cells, marked, mark);

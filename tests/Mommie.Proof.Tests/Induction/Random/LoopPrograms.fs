@@ -16,7 +16,8 @@ type Proof =
         Lemmas: (string * string) list
     }
 
-/// Each variable with statements that write it, and claims that some of them keep true. `@` stands before a variable, `$` is a number.
+/// Each variable with statements that write it, and claims that some of them keep true. `@` stands before a variable, `^` before an
+/// OUTPUT, and `$` is a number.
 let private topics: (string list * string list) list =
     [
         [
@@ -95,6 +96,7 @@ let private topics: (string list * string list) list =
         [
             "IF (TRUE) { Result res <- execute($); got <- SOME(res); }"
             "saved <- SOME(snapshot());"
+            "saved <- SOME(digest());"
             "IF (saved != NIL) { restore(VALUE(saved)); }"
         ],
         [
@@ -104,6 +106,21 @@ let private topics: (string list * string list) list =
             "@saved == NIL || @saved == SOME(snapshot(@HISTORY))"
             "@saved == NIL || @saved == SOME(snapshot(@past))"
             "FORALL o IN HONEST(R) : o.HISTORY == @HISTORY => o.got == @got"
+        ]
+
+        [
+            "EMIT told($);"
+            "IF (!($ IN s)) { EMIT told($); s <- s UNION { $ }; }"
+            "s <- s UNION { n }; PUBLISH [ME, R, NOONE] Note(n, log); n <- n + $;"
+        ],
+        [
+            "FORALL k IN ^told : k >= 0"
+            "^told SUBSETEQ @s"
+            "^told SUBSETEQ seen"
+            "FORALL k IN ^told : k <= top"
+            "^told == {} || @STARTED"
+            "FORALL k IN @s : k <= @n"
+            "FORALL [a, _, _] Note o : o.n IN a.s"
         ]
     ]
 
@@ -160,7 +177,7 @@ let private progressClaims (isOrdered: bool) : string list =
                 ]
     ]
 
-let private template (body: string) (hear: string) (faults: string) : string =
+let private template (body: string) (hear: string) (faults: string) (init: string) : string =
     $$$"""PROGRAM Loops
 ROLE Replica R;
 {{{faults}}}
@@ -168,6 +185,7 @@ TYPE Result;
 TYPE State;
 EXTERN Result execute(Int op);
 EXTERN READS State snapshot();
+EXTERN READS State digest();
 EXTERN RESTORES restore(State state);
 RECORD Note { Int n; SEQ<Int> items; }
 NODE Replica IN R {
@@ -178,6 +196,8 @@ NODE Replica IN R {
   VAR OPTION<Result> got <- NIL;
   VAR OPTION<State> saved <- NIL;
   INPUT run(SEQ<Int> batch);
+  OUTPUT told(Int value);
+  {{{init}}}
   TRANSITION Run ON run(batch) WHERE FORALL i IN DOMAIN(batch) : batch[i] >= 0 @@{ {{{body}}} @@}
   TRANSITION Hear WHEN [R >= 1, ME, NOONE] Note heard WHERE FALSE || heard.n > n @@{ {{{hear}}} @@}
   TRANSITION Never WHERE FALSE @@{ PUBLISH [ME, ME, NOONE] Note(0, log); @@}
@@ -233,7 +253,7 @@ let generate (seed: int) : string * Proof =
 
     let invariants (site: string) (ordered: bool) : (string * string) list =
         several random 2 stated @ several random 1 (progressClaims ordered)
-        |> List.map (fun claim -> site, claim.Replace("@", ""))
+        |> List.map (fun claim -> site, claim.Replace("@", "").Replace("^", "ME."))
 
     let sites =
         [
@@ -242,13 +262,14 @@ let generate (seed: int) : string * Proof =
             "AFTER Run", []
             "BEFORE Run", []
             "AFTER Hear", [ "heard.n" ]
+            "AFTER EMIT told", [ "value" ]
         ]
         @ [
             if isNested then
                 "AFTER Run.y", [ "x"; "y" ]
         ]
 
-    template body (sometimes 60 (statements [ "heard.n" ])) faults,
+    template body (sometimes 60 (statements [ "heard.n" ])) faults (sometimes 20 $"INIT @@{{ {statements []} @@}}"),
     {
         Code =
             [
@@ -265,7 +286,9 @@ let generate (seed: int) : string * Proof =
             [
                 for index, claim in List.indexed stated ->
                     let kind = if chance random 15 then "COROLLARY" else "LEMMA"
-                    $"L{index}", $"""{kind} L{index} : FORALL r IN HONEST(R) : {claim.Replace("@", "r.")}"""
+
+                    $"L{index}",
+                    $"""{kind} L{index} : FORALL r IN HONEST(R) : {claim.Replace("@", "r.").Replace("^", "r.")}"""
             ]
     }
 

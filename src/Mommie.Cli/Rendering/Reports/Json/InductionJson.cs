@@ -78,6 +78,7 @@ internal static class InductionJson
         json.WriteString("lemma", obligation.Lemma);
         json.WriteString("step", obligation.Step);
         json.WriteString("status", obligation.Status);
+        json.WriteString("detail", obligation.Detail);
         Strings(json, "lemmas", obligation.Lemmas);
         if (obligation.Counterexample is { } step)
             WriteStep(json, step);

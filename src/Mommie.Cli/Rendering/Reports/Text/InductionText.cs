@@ -77,6 +77,18 @@ internal sealed class InductionText(TextWriter output, Style style, DiagnosticTe
     internal void WriteUndecided(Diagnostic obstacle, ClaimReport claim)
     {
         diagnostics.Write(obstacle);
+        WriteObstacles(claim);
+    }
+
+    /// <summary>The same, under a diagnostic that has been written.</summary>
+    internal void WriteOpen(ClaimReport claim)
+    {
+        output.WriteLine($"  {Words.Printable(claim.Obstacle?.Message ?? "")}");
+        WriteObstacles(claim);
+    }
+
+    private void WriteObstacles(ClaimReport claim)
+    {
         if (claim.Open is [] or [{ Counterexample: not null }] && claim.Counterexample is { } counterexample)
             Write(counterexample);
         else
@@ -101,7 +113,7 @@ internal sealed class InductionText(TextWriter output, Style style, DiagnosticTe
         var table = new Table("LEMMA", "step", "verdict", "uses");
         foreach (var o in obligations)
             table.Add(
-                [o.Lemma, o.Step, o.Status, o.IsOpen ? "" : string.Join(", ", o.Lemmas)],
+                [o.Lemma, o.Step, o.Status, o.IsOpen ? "" : string.Join(", ", o.Lemmas.DefaultIfEmpty(o.Detail))],
                 2,
                 o.IsOpen ? style.Doubtful : style.Good
             );
@@ -111,7 +123,8 @@ internal sealed class InductionText(TextWriter output, Style style, DiagnosticTe
     private void Write(LemmaObligation open)
     {
         var busiest = open.Lemmas.Count == 0 ? "" : $"; most instances: {string.Join(", ", open.Lemmas)}";
-        output.WriteLine($"  {(open.Step == "" ? open.Lemma : open.Step)}: {open.Status}{busiest}");
+        var detail = open.Detail.Length == 0 ? "" : $", {Words.Printable(open.Detail)}";
+        output.WriteLine($"  {(open.Step == "" ? open.Lemma : open.Step)}{detail}: {open.Status}{busiest}");
         if (open.Counterexample is { } counterexample)
             Write(counterexample);
     }

@@ -1,0 +1,239 @@
+/// Further attempts at the program's own claims, after the one that the options ask for has left them undecided.
+///
+/// A proof file changes the translation and replaces inference, so it could lose a proof that the program has without it. Written
+/// obligations and the scheduler instantiate in different orders, and inferred lemmas can distract, so each finds proofs that the
+/// others miss. Every attempt is a whole proof about the program alone, so a claim is proved if any of them proves it.
+module internal Mommie.Api.Fallbacks
+
+open System
+open System.Security.Cryptography
+open System.Text
+open Mommie.Proof
+open Mommie.Induction
+open Mommie.Api.ProofJobs
+open Mommie.Api.ProofAttempts
+
+/// The parts of the time limit for an attempt that replaces the one which the program would get without its proof file, and for any
+/// other: a minute and ten seconds by default. The report on a stuck proof has to wait for them.
+let private mainShare, minorShare = 10.0, 60.0
+
+let private limitOf (job: Job) (share: float) : TimeSpan =
+    max (job.Options.TimeLimit / share) (min job.Options.TimeLimit (TimeSpan.FromSeconds 10.0))
+
+/// A result, and the claims that runs refute.
+type private Findings = Outcome.Result * Refutations.Found list
+
+/// The lemmas in a lemma file or a `.uses`, one per line.
+let private lemmasIn (text: string) : string list =
+    text.Split('\n', StringSplitOptions.TrimEntries)
+    |> Seq.filter _.StartsWith("(lemma ", StringComparison.Ordinal)
+    |> List.ofSeq
+
+/// Inferred lemmas are kept in `.uses`, so that later runs and the gate only check them. They are never trusted.
+let private withLemmas (lemmas: string list) (result: Outcome.Result) : Outcome.Result =
+    // A run that checked nothing has no record, and must not replace the file.
+    if lemmas.IsEmpty || result.Uses = "" then
+        result
+    else
+        { result with
+            Uses =
+                result.Uses
+                + "// Inferred for the INVARIANTs that the proof file leaves undecided.\n"
+                + String.concat "" [ for lemma in List.sort (List.distinct lemmas) -> lemma + "\n" ]
+        }
+
+/// The program's own claims that another attempt may prove.
+let private openClaims (job: Job) ((result, refuted): Findings) : Outcome.Claim list =
+    let own =
+        Outcome.Claim.NoErrors :: List.map Outcome.Claim.Invariant (goalNames job.Alone)
+
+    [
+        for claim, failure in failuresOf result do
+            let isFinal = failure.Obstacle.IsContradictory || failure.Obstacle.IsNoInstanceFound
+
+            if List.contains claim own && not isFinal && not job.Cancel.IsCancellationRequested then
+                claim
+    ]
+    |> without refuted
+
+/// The first result with the proofs that only the second has.
+let private merged (first: Outcome.Result) (second: Outcome.Result) : Outcome.Result =
+    let isNew (claim: Outcome.Claim, verdict: Outcome.Verdict, _: TimeSpan) : bool =
+        verdict.IsProved && not (proofsOf first |> List.exists (fst >> (=) claim))
+
+    let added = List.filter isNew second.Verdicts
+    let claims = [ for claim, _, _ in added -> claim ]
+    let titles = List.map ClaimReports.titleOf claims
+
+    { first with
+        Verdicts =
+            (first.Verdicts
+             |> List.filter (fun (claim, _, _) -> not (List.contains claim claims)))
+            @ added
+        Obligations =
+            first.Obligations
+            |> List.filter (fun found ->
+                found.Status.IsHolds
+                || found.Status.IsUnchanged
+                || not (List.contains found.Lemma titles))
+        StoredLemmas = String.concat "\n" (lemmasIn first.StoredLemmas @ lemmasIn second.StoredLemmas)
+    }
+
+let private again
+    (job: Job, solver: Solver.ISolver)
+    (share: float)
+    (lemmas: Outcome.Lemmas)
+    ((result, refuted): Findings)
+    : Findings =
+    match openClaims job (result, refuted) with
+    | [] -> result, refuted
+    | claims ->
+        let activity =
+            if job.Typed.Proof.IsSome then
+                "without the proof file, proving"
+            else
+                "proving"
+
+        let quiet =
+            { request job activity claims lemmas with
+                TimeLimit = limitOf job share
+                Explains = false
+            }
+
+        merged result (Prover.prove solver job.Alone quiet), refuted
+
+let private inferring (job: Job, solver: Solver.ISolver) ((result, refuted): Findings) : Findings =
+    match openClaims job (result, refuted) with
+    | [] -> result, refuted
+    | claims ->
+        let found, samples = Refutations.quick job.Cancel job.Source job.Alone claims
+        let known = refuted @ (if job.Options.Refute then found else [])
+        again (job, solver) mainShare (Outcome.Lemmas.Inferred(fun () -> samples)) (result, known)
+
+/// Skips attempts that have failed for this very program, so that only the first run waits for them while a user edits the proof file.
+/// The note in the cache matches no obligation's key, so it can only cost a proof.
+let private onceOnly (job: Job) (salt: string) (attempts: Findings -> Findings) (before: Findings) : Findings =
+    let noteOn (claim: Outcome.Claim) : string =
+        let subject =
+            $"{salt} {job.Options.TimeLimit} {job.Options.Infer} {ClaimReports.titleOf claim}\n{job.Source.Text}"
+
+        $"unproved {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes subject), 0, 16)};;;\n"
+
+    if openClaims job before |> List.forall (noteOn >> job.Options.Cache.Contains) then
+        before
+    else
+        let result, refuted = attempts before
+
+        // A claim that a run refutes gets no note: the next run has to find that again.
+        { result with
+            Cache = String.concat "" (result.Cache :: List.map noteOn (openClaims job (result, refuted)))
+        },
+        refuted
+
+/// Checks the claims that wait for an INVARIANT which a further attempt has proved. They inherit what its proof needs.
+let private resumed
+    (job: Job, solver: Solver.ISolver)
+    (written: Outcome.Aids)
+    (recovered: (Outcome.Claim * Outcome.Proof) list)
+    (result: Outcome.Result)
+    : Outcome.Result =
+    let given = List.map (fst >> ClaimReports.titleOf) recovered
+
+    let isReady (failure: Outcome.Failure) : bool =
+        match failure.Obstacle with
+        | Outcome.Obstacle.Waiting lemmas -> lemmas |> List.exists (fun lemma -> List.contains lemma given)
+        | _ -> false
+
+    let inheriting (claim: Outcome.Claim, verdict: Outcome.Verdict, time: TimeSpan) =
+        match verdict with
+        | Outcome.Verdict.Proved proof ->
+            let used =
+                recovered
+                |> List.filter (fun (other, _) -> List.contains other proof.Parts)
+                |> List.map snd
+
+            claim,
+            Outcome.Verdict.Proved
+                { proof with
+                    Needs = List.distinct (proof.Needs @ (used |> List.collect _.Needs))
+                    Parts = List.distinct (proof.Parts @ (used |> List.collect _.Parts))
+                },
+            time
+        | Outcome.Verdict.Undecided _ -> claim, verdict, time
+
+    match failuresOf result |> List.filter (snd >> isReady) |> List.map fst with
+    | [] -> result
+    | claims ->
+        let lemmas = Outcome.Lemmas.Written { written with Given = given }
+
+        let second =
+            Prover.prove
+                solver
+                job.Typed
+                { request job "proving" claims lemmas with
+                    Explains = false
+                }
+
+        merged
+            result
+            { second with
+                Verdicts = List.map inheriting second.Verdicts
+            }
+
+/// The result of the first attempt, with what further attempts prove or refute.
+let recover
+    (job: Job)
+    (solver: Solver.ISolver)
+    (first: Outcome.Result, refuted: Refutations.Found list)
+    : Outcome.Result * Refutations.Found list =
+    let kept = lemmasIn job.Options.Uses
+
+    if isPartial job || (openClaims job (first, refuted)).IsEmpty then
+        // Only a run of all claims shows that the kept lemmas are needed no longer.
+        withLemmas
+            (if isEverything job && (failuresOf first).IsEmpty then
+                 []
+             else
+                 kept)
+            first,
+        refuted
+    else
+        let written = aids job solver refuted
+
+        let stored (share: float) =
+            again (job, solver) share (Outcome.Lemmas.Stored(String.concat "\n" kept))
+
+        let alone (share: float) =
+            again (job, solver) share (Outcome.Lemmas.Written { written with Uses = ""; Cache = "" })
+
+        let attempts: Findings -> Findings =
+            match job.Typed.Proof with
+            | None when isWritten job -> stored mainShare
+            | None when isNull job.Options.StoredLemmas -> stored minorShare >> alone minorShare
+            | None -> alone mainShare
+            | Some _ ->
+                let rest =
+                    if job.Options.Infer then
+                        alone minorShare >> inferring (job, solver)
+                    else
+                        alone mainShare
+
+                if kept.IsEmpty then
+                    onceOnly job written.Salt (stored minorShare >> rest)
+                else
+                    stored mainShare >> onceOnly job written.Salt rest
+
+        let last, known = attempts (first, refuted)
+
+        let recovered =
+            proofsOf last
+            |> List.filter (fun (claim, _) -> not (proofsOf first |> List.exists (fst >> (=) claim)))
+
+        let used = lemmasIn last.StoredLemmas
+        let isComplete = isEverything job && (failuresOf last).IsEmpty
+
+        { resumed (job, solver) written recovered last with
+            StoredLemmas = first.StoredLemmas
+        }
+        |> withLemmas (if isComplete then used else kept @ used),
+        known

@@ -1,0 +1,111 @@
+/// What `prove` is asked for: a program, and the claims and steps that its options select.
+module internal Mommie.Api.ProofJobs
+
+open System
+open System.Threading
+open Mommie.Core
+open Mommie.Core.Text
+open Mommie.Induction
+
+/// A program, and how to work on it.
+type Job =
+    {
+        Source: SourceText
+        Written: Syntax.Tree.Program
+        /// with its proof file, if it has one
+        Typed: Model.Tree.Program
+        /// without it
+        Alone: Model.Tree.Program
+        Options: ProveOptions
+        Progress: IProgress<Progress>
+        Cancel: CancellationToken
+    }
+
+let private invariantNames (program: Model.Tree.Program) : string list =
+    program.Properties |> List.filter _.IsInvariant |> List.map _.Name
+
+/// The INVARIANTs, lemmas and loop invariants.
+let goalNames (program: Model.Tree.Program) : string list =
+    invariantNames program @ List.map fst (Model.Proofs.loops program)
+
+let private unknownStep (source: SourceText) (program: Model.Tree.Program) (options: ProveOptions) : Diagnostic list =
+    let spelled (step: string, others: string list) : string =
+        if options.Step.Contains '.' then
+            step
+        else
+            List.tryHead others |> Option.defaultValue step
+
+    let corollaries =
+        [
+            for lemma in program.Proof |> Option.toList |> List.collect _.Lemmas do
+                if lemma.IsCorollary && Seq.contains lemma.LemmaName options.Lemmas then
+                    lemma.LemmaName
+        ]
+
+    if options.Step = "" then
+        []
+    elif (StepNames.selectedBy program options.Step).IsEmpty then
+        let known = StepNames.spellings program |> List.map spelled |> List.distinct
+        Load.unknown "MOM8016" "step" source.Path known [ options.Step ]
+    else
+        [
+            for name in corollaries ->
+                Diagnostic.error "MOM8016" (Load.wholeFile source.Path) $"{name} is a COROLLARY, which has no steps"
+                |> Diagnostic.withMend "Leave out --step."
+        ]
+
+/// One error for each name in the options that the program and its proof do not have.
+let unknownInvariants (source: SourceText) (program: Model.Tree.Program) (options: ProveOptions) : Diagnostic list =
+    let known = invariantNames program
+
+    let hint (name: string) =
+        match program.Properties |> List.exists (fun p -> p.Name = name), Typing.Suggest.nearest known name with
+        | true, _ -> $"{name} is a temporal PROPERTY, which `mommie verify` checks. "
+        | false, Some nearest -> $"Did you mean {nearest}? "
+        | false, None -> ""
+
+    [
+        for name in Seq.distinct options.Invariants do
+            for error in Load.unknown "MOM8016" "INVARIANT" source.Path known [ name ] do
+                error |> Diagnostic.withMend (hint name + defaultArg error.Mend "")
+        yield! Load.unknown "MOM8016" "lemma" source.Path (goalNames program @ [ Outcome.NoErrorsName ]) options.Lemmas
+        yield! unknownStep source program options
+    ]
+
+/// Whether only selected obligations are checked.
+let isPartial (job: Job) : bool = job.Options.Lemmas.Count > 0
+
+/// Whether all claims are asked for.
+let isEverything (job: Job) : bool =
+    job.Options.Invariants.Count = 0 && not (isPartial job)
+
+/// The claims that the options select.
+let requested (job: Job) : Outcome.Claim list =
+    let selected =
+        if isPartial job then
+            job.Options.Lemmas
+        else
+            job.Options.Invariants
+
+    [
+        for name in goalNames job.Typed do
+            if isEverything job || Seq.contains name selected then
+                Outcome.Claim.Invariant name
+        if isEverything job || Seq.contains Outcome.NoErrorsName selected then
+            Outcome.Claim.NoErrors
+    ]
+
+/// The number of solver threads.
+let workers (job: Job) : int =
+    if job.Options.Workers > 0 then
+        job.Options.Workers
+    else
+        Environment.ProcessorCount
+
+/// Reports progress.
+let show (job: Job) (status: string) : unit =
+    job.Progress.Report(Mommie.Api.Progress.Status status)
+
+/// The claims that no run refutes.
+let without (refuted: Refutations.Found list) (claims: Outcome.Claim list) : Outcome.Claim list =
+    claims |> List.except (refuted |> List.map _.Refutes)
