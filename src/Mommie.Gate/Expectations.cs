@@ -7,7 +7,14 @@ namespace Mommie.Gate;
 /// <param name="Message">A sentence.</param>
 /// <param name="IsCount">Whether the verdicts are the same, and only something counted differs.</param>
 /// <param name="Place">The guilty line; null where the whole file is concerned.</param>
-internal readonly record struct Difference(string Code, string Message, bool IsCount = false, SourceSpan? Place = null);
+/// <param name="IsLoss">Whether something that held or was proved no longer is.</param>
+internal readonly record struct Difference(
+    string Code,
+    string Message,
+    bool IsCount = false,
+    SourceSpan? Place = null,
+    bool IsLoss = false
+);
 
 /// <summary>What a manifest expects, held against what was found; and what it would have to expect.</summary>
 internal static class Expectations
@@ -56,7 +63,8 @@ internal static class Expectations
             yield return new(
                 "MOM8103",
                 $"MODEL {found.Name}: expected {expected.Verdict}, found {actual.Verdict}{why}",
-                Place: found.Violated?.Span
+                Place: found.Violated?.Span,
+                IsLoss: found.Verdict != ModelVerdict.Holds
             );
             yield break;
         }
@@ -69,7 +77,8 @@ internal static class Expectations
         if (actual.Violated != expected.Violated)
             yield return new(
                 "MOM8103",
-                $"MODEL {found.Name}: expected {expected.Violated} to be violated, found {actual.Violated}"
+                $"MODEL {found.Name}: expected {expected.Violated} to be violated, found {actual.Violated}",
+                IsLoss: true
             );
         if (actual.DistinctStates != expected.DistinctStates)
             yield return new(
@@ -113,7 +122,8 @@ internal static class Expectations
             yield return new(
                 "MOM8103",
                 $"expected {expected.Verdict}, found {actual.Verdict}: {Reason(found)}",
-                Place: Guilty(found)?.Line
+                Place: Guilty(found)?.Line,
+                IsLoss: found.Verdict != ProofVerdict.Proved
             );
         else if (found.Verdict == ProofVerdict.Undecided)
             yield return new("MOM8103", $"undecided: {Reason(found)}", Place: Guilty(found)?.Line);
@@ -141,8 +151,8 @@ internal static class Expectations
             codes.Count == 0 ? "nothing" : Words.List(codes.Select(c => $"{c.Value} {c.Key}").ToList());
     }
 
-    // The first obligation that gives a deployment its verdict.
-    private static ObligationReport? Guilty(DeploymentReport d) =>
+    /// <summary>The first obligation that gives a deployment its verdict.</summary>
+    internal static ObligationReport? Guilty(DeploymentReport d) =>
         d.Obligations.FirstOrDefault(o => o.Verdict == d.Verdict);
 
     private static string Reason(DeploymentReport d) =>

@@ -122,7 +122,7 @@ internal sealed class GateCheck(GateRun run)
             var expected = entry.Deployments.First(d =>
                 Path.GetFullPath(Path.Combine(manifest.Directory, d.File)) == file
             );
-            Add(deployment.File, manifest.Semantics, Expectations.Differences(expected, deployment));
+            Compare(path, manifest.Semantics, expected, deployment);
         }
 
         if (run.ProofsOfInvariants(manifest, entry, observed.Report, generated) is { } proofs)
@@ -140,10 +140,39 @@ internal sealed class GateCheck(GateRun run)
 
     private void Compare(string path, int semantics, ModelEntry expected, ModelReport found)
     {
-        Add(path, semantics, Expectations.Differences(expected, found));
+        var differences = Expectations.Differences(expected, found).ToLookup(d => d.IsLoss);
+        var fix = found.Violated is null
+            ? Findings.Undecided(found).Mend
+            : $"Fix what this run shows; `mommie verify {path} --model {found.Name}` repeats it.";
+        foreach (var loss in differences[true])
+            run.Lose(new(Error(path, loss, fix)) { Run = found.Violated });
+        Add(path, semantics, differences[false]);
         if (expected.Vacuous is null && found.Vacuous.Count > 0)
             Older(path, $"MODEL {found.Name}: the manifest does not record that `{found.Vacuous[0]}` is vacuous");
     }
+
+    private void Compare(string program, int semantics, DeploymentEntry expected, DeploymentReport found)
+    {
+        var differences = Expectations.Differences(expected, found).ToLookup(d => d.IsLoss);
+        var fix = $"`mommie verify {program} --no-models --deployment {found.File}` proposes a fix.";
+        foreach (var loss in differences[true])
+            run.Lose(
+                new(Error(found.File, loss, fix))
+                {
+                    Attack = Expectations.Guilty(found) is { } guilty ? (found, guilty) : null,
+                }
+            );
+        Add(found.File, semantics, differences[false]);
+    }
+
+    private static Diagnostic Error(string file, Difference difference, string? fix) =>
+        Diagnostic.Create(
+            difference.Code,
+            Severity.Error,
+            difference.Place is { StartLine: > 0 } place ? place : SourceSpan.WholeFile(file),
+            difference.Message,
+            fix
+        );
 
     // A violation too deep for a search is looked for by walks: they hold the verdict and the property.
     private void Walk(string path, ModelEntry expected)

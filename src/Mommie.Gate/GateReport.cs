@@ -11,6 +11,12 @@ internal sealed record GateReport(IReadOnlyList<string> Lines, IReadOnlyList<Dia
     /// <summary>Whether something was left out because the user wanted no more.</summary>
     internal bool Interrupted { get; init; }
 
+    /// <summary>The first of the findings, with their counterexamples and attacks.</summary>
+    internal IReadOnlyList<Regression> Regressions { get; init; } = [];
+
+    /// <summary>The findings after those.</summary>
+    internal IReadOnlyList<Diagnostic> OtherFindings => [.. Findings.Skip(Regressions.Count)];
+
     /// <summary>Green, red, or undecided where it was interrupted and nothing was found so far.</summary>
     internal ExitCode Code =>
         Findings.Any(f => f.Severity == Severity.Error) ? ExitCode.Refuted

@@ -16,6 +16,7 @@ internal sealed class GateRun(
 {
     // The files of invariant proofs. They are not regenerated, because they depend on the solver's models.
     private readonly HashSet<string> stored = new(StringComparer.Ordinal);
+    private readonly List<Regression> regressions = [];
     private int programs;
     private int deployments;
     private int obligations;
@@ -34,6 +35,9 @@ internal sealed class GateRun(
     internal List<string> Lines { get; } = [];
 
     internal List<Diagnostic> Findings { get; } = [];
+
+    // The verdicts that an update has replaced.
+    internal List<Diagnostic> Changes { get; } = [];
 
     internal int Models { get; set; }
 
@@ -61,12 +65,30 @@ internal sealed class GateRun(
             + $"{Words.Count(obligations, "obligation")}, {Words.Count(GeneratedFiles, "generated file")}"
             + (invariants == 0 ? "" : $", {Words.Count(invariants, "invariant proof")}")
             + (left == 0 ? "" : $"; {Words.Count(left, "long MODEL")} not searched: --long does");
-        var errors = Findings.Count(f => f.Severity == Severity.Error);
-        return new GateReport(Lines, Findings, errors == 0 ? summary : $"{Words.Count(errors, "finding")} in {summary}")
+        if (Changes.Count > 0)
+            summary += $"; {Words.Count(Changes.Count, "verdict")} changed";
+        List<Diagnostic> all = [.. regressions.Select(r => r.Finding), .. Findings.Select(Deferred), .. Changes];
+        var errors = all.Count(f => f.Severity == Severity.Error);
+        return new GateReport(Lines, all, errors == 0 ? summary : $"{Words.Count(errors, "finding")} in {summary}")
         {
             Interrupted = interrupted,
+            Regressions = regressions,
         };
     }
+
+    // An update records everything at once, so it would accept a lost verdict along with a stale file.
+    private Diagnostic Deferred(Diagnostic finding) =>
+        regressions.Count > 0 && finding.Mend?.Contains("gate --update", StringComparison.Ordinal) == true
+            ? Diagnostic.Create(
+                finding.Code,
+                finding.Severity,
+                finding.Span,
+                finding.Message,
+                "Resolve the lost verdict first: an update would record that too."
+            )
+            : finding;
+
+    internal void Lose(Regression regression) => regressions.Add(regression);
 
     private void RefuseVacuity(VerifyReport report, bool skipsLongModels) =>
         Findings.AddRange(
@@ -142,6 +164,7 @@ internal sealed class GateRun(
     {
         Lines.AddRange(proofs.Lines);
         Findings.AddRange(proofs.Findings);
+        regressions.AddRange(proofs.Regressions);
     }
 
     // What could have been generated: proofs and TLA+ that nothing accounts for are stale or forged. A hand-written

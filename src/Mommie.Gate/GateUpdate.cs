@@ -25,14 +25,16 @@ internal sealed class GateUpdate(GateRun run)
             throw new InputException(run.Findings);
         foreach (var group in groups)
             Files.ExpectWritable(Path.Combine(group.Key, Manifest.FileName));
-        run.UntilInterrupted(groups, group => Update(group.Key, manifests[group.Key], [.. group]));
+        var folders = new ProofFolders(run.Root, manifests.Values.OfType<Manifest>());
+        run.UntilInterrupted(groups, group => Update(group.Key, manifests[group.Key], [.. group], folders));
         return run.Report();
     }
 
-    private void Update(string folder, Manifest? old, IReadOnlyList<string> programFiles)
+    private void Update(string folder, Manifest? old, IReadOnlyList<string> programFiles, ProofFolders folders)
     {
         var path = Path.Combine(folder, Manifest.FileName);
-        var manifest = new Manifest(path, OldProofs(path, old), [], Manifest.Present);
+        var proofFolder = old?.Proofs is { Length: > 0 } kept ? kept : folders.Choose(folder);
+        var manifest = new Manifest(path, proofFolder, [], Manifest.Present);
         var layout = TlaLayout.ForUpdate(manifest.Directory, old);
         var generated = new Dictionary<string, string>(StringComparer.Ordinal);
         var entries = new List<ProgramEntry>();
@@ -90,6 +92,8 @@ internal sealed class GateUpdate(GateRun run)
 
         if (run.Disk.Write(path, ManifestWriter.Text(manifest with { Programs = entries })))
             run.Lines.Add($"wrote {path}");
+        if (old is not null)
+            run.Changes.AddRange(VerdictChanges.Between(old, entries));
     }
 
     // What is expected of the MODELs, in the order of the program: of those left out, what was.
@@ -130,18 +134,6 @@ internal sealed class GateUpdate(GateRun run)
             run.Findings.AddRange(bad.Diagnostics);
             return null;
         }
-    }
-
-    // The manifest that is replaced says where its proofs are kept; a new one keeps them in a directory of the
-    // protocol's name below `proofs`, beside the directory that the gate was asked for.
-    private string OldProofs(string path, Manifest? old)
-    {
-        if (old?.Proofs is { Length: > 0 } proofs)
-            return proofs;
-
-        var folder = Path.GetFullPath(Path.GetDirectoryName(path) is { Length: > 0 } own ? own : ".");
-        var root = Path.GetDirectoryName(Path.GetFullPath(run.Root)) ?? folder;
-        return Path.GetRelativePath(folder, Path.Combine(root, "proofs", Path.GetFileName(folder))).Replace('\\', '/');
     }
 
     private static string Relative(string folder, string path) =>

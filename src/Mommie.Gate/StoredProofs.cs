@@ -21,10 +21,14 @@ internal sealed class StoredProofs(
 
     private readonly SourceText? written = WrittenProof.Beside(disk, program);
     private readonly List<Diagnostic> findings = [];
+    private readonly List<Regression> regressions = [];
     private readonly List<string> lines = [];
 
     /// <summary>What differs from the manifest.</summary>
     internal IReadOnlyList<Diagnostic> Findings => findings;
+
+    /// <summary>The listed invariants that are not proved.</summary>
+    internal IReadOnlyList<Regression> Regressions => regressions;
 
     /// <summary>One line per invariant.</summary>
     internal IReadOnlyList<string> Lines => lines;
@@ -48,16 +52,20 @@ internal sealed class StoredProofs(
             );
         if (Lemmas() is not { } lemmas)
             return;
-        var report = Prove(lemmas);
+        var report = Prove(lemmas, infers: false);
         Record(
             report,
             claim =>
                 written is null
-                    ? ("MOM8114", $"the stored lemmas no longer prove {claim.Invariant}", Refresh)
+                    ? (
+                        "MOM8114",
+                        $"the stored lemmas no longer prove {claim.Invariant}",
+                        $"`mommie prove {program.Path} --invariant {claim.Invariant}` looks for a run that violates it, and for other lemmas. If it finds those, `mommie gate --update` stores them."
+                    )
                     : (
                         "MOM8114",
                         $"the proof file no longer proves {claim.Invariant}",
-                        "`mommie prove` shows the open obligations."
+                        $"Fix the program or its proof; `mommie prove {program.Path} --invariant {claim.Invariant}` also looks for a run that violates it."
                     )
         );
         if (IsProved(report) && File.Exists(ScriptPath) && !IsScriptCurrent(lemmas))
@@ -76,14 +84,14 @@ internal sealed class StoredProofs(
     internal IReadOnlyList<(string Path, string Text)> Update()
     {
         var lemmas = Lemmas();
-        var report = lemmas is null ? null : Prove(lemmas);
+        var report = lemmas is null ? null : Prove(lemmas, infers: true);
         if (report is null || (written is null && !IsProved(report)))
         {
-            report = Prove(null);
+            report = Prove(null, infers: true);
             lemmas = report.Induction?.Certificate.FirstOrDefault(f => f.Name == InvariantCertificate.LemmaFile)?.Text;
             // The gate will have only the file.
             if (IsProved(report))
-                report = Prove(lemmas);
+                report = Prove(lemmas, infers: false);
         }
 
         Record(
@@ -113,11 +121,20 @@ internal sealed class StoredProofs(
     private string? Lemmas() =>
         written is null ? disk.TryRead(LemmaPath)?.Text : InvariantCertificate.LemmasOf(written);
 
-    private VerifyReport Prove(string? lemmas) =>
+    private VerifyReport Prove(string? lemmas, bool infers) =>
         prove(
             written is null
                 ? new() { Invariants = invariants, StoredLemmas = lemmas }
-                : WrittenProof.Attach(disk, program, new() { Invariants = invariants, Refute = false })
+                : WrittenProof.Attach(
+                    disk,
+                    program,
+                    new()
+                    {
+                        Invariants = invariants,
+                        Refute = false,
+                        Infer = infers,
+                    }
+                )
         );
 
     private bool IsScriptCurrent(string lemmas) =>
@@ -140,9 +157,23 @@ internal sealed class StoredProofs(
             if (isProved)
                 continue;
             var (code, message, fix) = failure(claim);
-            Fail(code, claim.Span, claim.Obstacle is { } why ? $"{message} ({why.Message})" : message, fix);
+            var text = claim.Obstacle is { } why ? $"{message} ({why.Message})" : message;
+            regressions.Add(
+                new(Diagnostic.Create(code, Severity.Error, claim.Span, text, fix))
+                {
+                    Run = claim.Run?.Violation,
+                    OpenClaims = [.. Unexplained(claim, report.Induction!)],
+                }
+            );
         }
     }
+
+    // Several claims may wait for one lemma, whose counterexample is shown with the first.
+    private IEnumerable<ClaimReport> Unexplained(ClaimReport claim, InductionReport report) =>
+        report
+            .Claims.Where(c => c.Invariant == claim.Invariant || claim.WaitsFor.Contains(c.Invariant))
+            .Where(c => c.Obstacle is not null && c.WaitsFor.Count == 0)
+            .Where(c => !regressions.Exists(r => r.OpenClaims.Any(shown => shown.Invariant == c.Invariant)));
 
     private void Fail(string code, SourceSpan span, string message, string fix) =>
         findings.Add(Diagnostic.Create(code, Severity.Error, span, message, fix));

@@ -57,7 +57,8 @@ internal static class ClaimFindings
             : $"{name}({string.Join(", ", c.Bindings.Select(b => $"{b.Name} = {b.Value}"))})";
     }
 
-    private static List<FlowStep> Flow(InductionCounterexample? c) =>
+    /// <summary>A counterexample to induction as the steps of a finding.</summary>
+    internal static List<FlowStep> Flow(InductionCounterexample? c) =>
         c is null
             ? []
             : [.. Parts(c).SelectMany(p => p.Lines, (p, line) => new FlowStep(c.Span, $"{p.Label}: {line}"))];

@@ -42,7 +42,11 @@ internal sealed class SarifRenderer(TextWriter output) : IRenderer
     public void Simulation(SimulationReport report) => Diagnostics(report.Diagnostics, report.Code);
 
     /// <inheritdoc/>
-    public void Gate(GateReport report) => Diagnostics(report.Findings, report.Code);
+    public void Gate(GateReport report) =>
+        Write(
+            [.. report.Regressions.Select(r => r.WithSteps()), .. report.OtherFindings.Select(Findings.Plain)],
+            report.Code
+        );
 
     /// <inheritdoc/>
     public void Explanations(IReadOnlyList<Explanation> explanations, IReadOnlyList<Concept> concepts) =>

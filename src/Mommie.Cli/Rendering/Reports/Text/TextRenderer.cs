@@ -85,7 +85,9 @@ internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
     {
         foreach (var line in report.Lines)
             output.WriteLine(line);
-        Diagnostics(report.Findings, report.Code);
+        foreach (var regression in report.Regressions)
+            VerificationText.WriteRegression(regression);
+        Diagnostics(report.OtherFindings, report.Code);
         var verdict = report.Code == ExitCode.Ok ? style.Good(report.Verdict) : style.Bad(report.Verdict);
         output.WriteLine($"gate: {verdict}: {report.Summary}");
     }

@@ -1,4 +1,5 @@
 using Mommie.Api;
+using Mommie.Gate;
 
 namespace Mommie.Cli.Rendering;
 
@@ -203,6 +204,19 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
         WriteRun(v);
     }
 
+    /// <summary>A verdict that the gate has lost, and the run, attack or open obligations behind that.</summary>
+    internal void WriteRegression(Regression regression)
+    {
+        if (regression.Run is { } run)
+            WriteViolation(run, regression.Finding);
+        else
+            diagnostics.Write(regression.Finding);
+        if (regression.Attack is var (_, obligation))
+            WriteAttack(obligation);
+        foreach (var claim in regression.OpenClaims)
+            inductionText.WriteOpen(claim);
+    }
+
     /// <summary>The steps of a trace.</summary>
     internal void WriteRun(Violation v)
     {
@@ -281,6 +295,11 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
             output.WriteLine(
                 $"  {style.Strong("stands for:")} {Words.Count(count, "obligation")} of which the same is to be said"
             );
+        WriteAttack(obligation);
+    }
+
+    private void WriteAttack(ObligationReport obligation)
+    {
         output.WriteLine($"  {style.Strong("claim:")} {obligation.Claim}");
         output.WriteLine($"  {style.Strong("owed by:")} {obligation.Site} at {Words.Place(obligation.SiteSpan)}");
         if (obligation.Attack.Count > 0)
