@@ -80,13 +80,16 @@ let observe (port: Port) (after: int -> Expr list -> Statement list) (node: Node
         match statement.Node with
         | Emit(output, arguments) when output = port.Name ->
             count.Value <- count.Value + 1
-            let declarations, locals = List.unzip (List.map2 (bind statement.Span) port.Parameters arguments)
 
-            List.concat declarations
-            @ { statement with
-                  Node = Emit(output, locals)
-              }
-              :: after count.Value locals
+            let declarations, locals =
+                List.unzip (List.map2 (bind statement.Span) port.Parameters arguments)
+
+            let emit =
+                { statement with
+                    Node = Emit(output, locals)
+                }
+
+            List.concat declarations @ [ emit ] @ after count.Value locals
         | _ -> [ statement ]
 
     Editing.node { Editing.keep with Statement = edit } node
