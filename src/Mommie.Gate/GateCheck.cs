@@ -95,8 +95,7 @@ internal sealed class GateCheck(GateRun run)
             generated,
             proofsAsFound: true
         );
-        foreach (var deep in entry.Models.Where(m => m.Walks is not null && observed.Names.Contains(m.Name)))
-            Walk(path, deep);
+        run.Walk(path, entry, observed.Names);
         foreach (var model in observed.Report.Models)
         {
             if (entry.Models.FirstOrDefault(m => m.Name == model.Name) is { } expected)
@@ -174,31 +173,6 @@ internal sealed class GateCheck(GateRun run)
             fix
         );
 
-    // A violation too deep for a search is looked for by walks: they hold the verdict and the property.
-    private void Walk(string path, ModelEntry expected)
-    {
-        var options = new VerifyOptions
-        {
-            Models = [expected.Name],
-            Simulate = expected.Walks ?? 1,
-            Advice = false,
-        };
-        var report = Verifier.Verify(run.Disk.Read(path), [], options, run.Progress, run.Cancel);
-        run.Cancel.ThrowIfCancellationRequested();
-        run.Models++;
-        var found = report.Models is [var model, ..] ? model.Violated?.Property : null;
-        run.Lines.Add(
-            $"  MODEL {expected.Name}: {(found is null ? "no violation" : $"{found} is violated")}, by walks"
-        );
-        Add(path, Manifest.Present, report.Models.SelectMany(Expectations.Missed));
-        if (found != expected.Violated)
-            run.Find(
-                "MOM8103",
-                path,
-                $"MODEL {expected.Name}: expected {expected.Violated} to be violated within {Words.Count(expected.Walks ?? 1, "walk")}, found {found ?? "no violation"}"
-            );
-    }
-
     private void CheckTlaList(Manifest manifest, ProgramEntry entry, IReadOnlyList<string> tla)
     {
         // What is emitted is compared as a whole there.
@@ -212,14 +186,19 @@ internal sealed class GateCheck(GateRun run)
 
     private void CheckGenerated(Manifest manifest, Dictionary<string, string> generated)
     {
-        var layout = TlaLayout.Of(manifest);
+        var orphans = run.Generatable(manifest, TlaLayout.Of(manifest))
+            .Where(path => !generated.ContainsKey(path))
+            .ToList();
         if (manifest.Semantics < Manifest.Present)
         {
+            // Every version has kept proofs of invariants under these names, so theirs is an entry that was deleted.
+            foreach (var path in orphans.Where(IsProofOfInvariants))
+                Orphaned(path);
             run.GeneratedFiles += generated.Count;
             var others = generated
                 .Where(g => run.Disk.TryRead(g.Key)?.Text != g.Value)
                 .Select(g => g.Key)
-                .Concat(run.Generatable(manifest, layout).Where(path => !generated.ContainsKey(path)))
+                .Concat(orphans.Where(path => !IsProofOfInvariants(path)))
                 .Order(StringComparer.Ordinal)
                 .ToList();
             if (others.Count > 0)
@@ -246,8 +225,19 @@ internal sealed class GateCheck(GateRun run)
                 Differs(path, committed.Text, text);
         }
 
-        foreach (var path in run.Generatable(manifest, layout).Where(path => !generated.ContainsKey(path)))
+        orphans.ForEach(Orphaned);
+    }
+
+    private static bool IsProofOfInvariants(string path) =>
+        Path.GetFileName(path) == InvariantCertificate.LemmaFile
+        || Path.GetFileName(path) == InvariantCertificate.ScriptFile;
+
+    private void Orphaned(string path)
+    {
+        if (Ownership.IsGenerated(run.Disk, path))
             run.Find("MOM8107", path, "nothing generates this file");
+        else
+            run.FindForeign(path);
     }
 
     private void Differs(string path, string found, string expected)

@@ -221,17 +221,26 @@ internal sealed class GateRun(
         if (cancel.IsCancellationRequested)
             Count(report);
         cancel.ThrowIfCancellationRequested();
-        // That nothing was checked is said where MODELs are left out.
+        // MODELs that are left out, and proofs of invariants, make it untrue that nothing was checked.
+        var checksMore = searched.Count < names.Count || entry is { Proved.Count: > 0 };
         Findings.AddRange(
-            report.Diagnostics.Where(d =>
-                d.Severity != Severity.Info && (d.Code != "MOM8005" || searched.Count == names.Count)
-            )
+            report.Diagnostics.Where(d => d.Severity != Severity.Info && (d.Code != "MOM8005" || !checksMore))
         );
         if (strict)
             RefuseVacuity(report, leftOut.Count > 0);
 
         var tla = Work.Until(cancel, () => TlaEmitter.Emit(source, []));
         Findings.AddRange(tla.Diagnostics.Where(d => d.Severity == Severity.Error && !report.Diagnostics.Contains(d)));
+        if (tla.Files.Select(f => layout.PathOf(f.Name)).FirstOrDefault(generated.ContainsKey) is { } shared)
+            Findings.Add(
+                Diagnostic.Create(
+                    "MOM8004",
+                    Severity.Warning,
+                    SourceSpan.WholeFile(source.Path),
+                    $"another program in this directory also generates {shared}, and only this one's is kept",
+                    "Give the PROGRAMs different names."
+                )
+            );
         foreach (var emitted in tla.Files)
             generated[layout.PathOf(emitted.Name)] = emitted.Text;
         if (manifest.Proofs is { } proofs)
@@ -254,6 +263,36 @@ internal sealed class GateRun(
         }
 
         return (report, tla.Files.Select(f => layout.Listed(f.Name)).ToList(), names);
+    }
+
+    // A violation too deep for a search is looked for by walks: they hold the verdict and the property.
+    internal void Walk(string program, ProgramEntry? entry, IReadOnlyList<string> names)
+    {
+        foreach (var expected in (entry?.Models ?? []).Where(m => m.Walks is not null && names.Contains(m.Name)))
+        {
+            var options = new VerifyOptions
+            {
+                Models = [expected.Name],
+                Simulate = expected.Walks ?? 1,
+                Advice = false,
+            };
+            var report = Verifier.Verify(disk.Read(program), [], options, progress, cancel);
+            cancel.ThrowIfCancellationRequested();
+            Models++;
+            var found = report.Models is [var model, ..] ? model.Violated?.Property : null;
+            Lines.Add(
+                $"  MODEL {expected.Name}: {(found is null ? "no violation" : $"{found} is violated")}, by walks"
+            );
+            foreach (var missed in report.Models.SelectMany(Expectations.Missed))
+                Find(missed.Code, program, missed.Message, missed.Place);
+            if (found != expected.Violated)
+                Refuse(
+                    "MOM8103",
+                    program,
+                    $"MODEL {expected.Name}: expected {expected.Violated} to be violated within {Words.Count(expected.Walks ?? 1, "walk")}, found {found ?? "no violation"}",
+                    "If it is meant so, edit the MODEL's entry in the manifest: an update leaves entries with \"walks\" alone."
+                );
+        }
     }
 
     private void Count(VerifyReport report)
@@ -279,11 +318,22 @@ internal sealed class GateRun(
 
     internal static string Own(string directory) => directory.Length == 0 ? "." : directory;
 
-    private static string Proofs(Manifest manifest, string relative) =>
+    internal static string Proofs(Manifest manifest, string relative) =>
         Path.GetRelativePath(".", Path.Combine(manifest.Directory, relative)) is var path
         && Path.IsPathRooted(manifest.Directory)
             ? Path.GetFullPath(Path.Combine(manifest.Directory, relative))
             : path;
+
+    internal void Refuse(string code, string file, string message, string fix) =>
+        Findings.Add(Diagnostic.Create(code, Severity.Error, SourceSpan.WholeFile(file), message, fix));
+
+    internal void FindForeign(string file) =>
+        Refuse(
+            "MOM8107",
+            file,
+            "nothing generates this file",
+            "Move it elsewhere, or delete it: the gate removes only what it wrote for this manifest's programs."
+        );
 
     internal void Find(string code, string file, string message, SourceSpan? place = null) =>
         Findings.Add(

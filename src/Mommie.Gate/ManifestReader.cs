@@ -15,6 +15,29 @@ internal sealed class ManifestReader
 
     private ManifestReader(string path) => this.path = path;
 
+    /// <summary>The manifests below a directory, without the files of that name that are none or cannot be read.</summary>
+    internal static IEnumerable<Manifest> ReadableBelow(Files disk, string directory)
+    {
+        var options = new EnumerationOptions { RecurseSubdirectories = true, MatchCasing = MatchCasing.CaseSensitive };
+        return Directory
+            .EnumerateFiles(GateRun.Own(directory), Manifest.FileName, options)
+            .Order(StringComparer.Ordinal)
+            .Select(TryRead)
+            .OfType<Manifest>();
+
+        Manifest? TryRead(string file)
+        {
+            try
+            {
+                return Read(disk.Read(file));
+            }
+            catch (InputException)
+            {
+                return null;
+            }
+        }
+    }
+
     /// <summary>Reads a manifest, or throws <see cref="InputException"/> with every error in it.</summary>
     internal static Manifest Read(SourceText source)
     {

@@ -3,23 +3,27 @@ using Mommie.Tooling.Input;
 namespace Mommie.Gate;
 
 /// <summary>Chooses where new manifests keep their proofs.</summary>
+/// <param name="disk">Reads what is there already.</param>
 /// <param name="root">The directory that the gate was asked for.</param>
 /// <param name="existing">The manifests below it, which keep their own.</param>
-internal sealed class ProofFolders(string root, IEnumerable<Manifest> existing)
+internal sealed class ProofFolders(Files disk, string root, IEnumerable<Manifest> existing)
 {
     private static readonly string[] RepositoryMarkers = [".git", ".hg", ".jj", ".svn"];
-    private static readonly string[] GeneratedExtensions = [".smt2", ".lemmas"];
 
-    private readonly List<string> taken =
-    [
-        .. existing.Where(m => m.Proofs is { Length: > 0 }).Select(m => Full(Path.Combine(m.Directory, m.Proofs!))),
-    ];
+    private readonly List<string> taken = [.. FoldersOf(existing)];
+
+    /// <summary>Whether <paramref name="path"/> is the directory or below it.</summary>
+    internal static bool Contains(string directory, string path) =>
+        SelfAndAncestors(Full(path)).Contains(Full(directory));
 
     /// <summary>A directory below <c>proofs</c> for the manifest in <paramref name="folder"/>, relative to it.</summary>
     internal string Choose(string folder)
     {
         var own = Full(folder);
         var preferred = Path.Combine(Home(), "proofs", Path.GetFileName(own));
+        // The manifests of another DIR may have chosen it.
+        if (Directory.Exists(preferred))
+            taken.AddRange(FoldersOf(ManifestReader.ReadableBelow(disk, Home())));
         var chosen = Enumerable
             .Range(1, int.MaxValue)
             .Select(n => n == 1 ? preferred : $"{preferred}-{n}")
@@ -27,6 +31,9 @@ internal sealed class ProofFolders(string root, IEnumerable<Manifest> existing)
         taken.Add(chosen);
         return Path.GetRelativePath(own, chosen).Replace('\\', '/');
     }
+
+    private static IEnumerable<string> FoldersOf(IEnumerable<Manifest> manifests) =>
+        manifests.Where(m => m.Proofs is { Length: > 0 }).Select(m => Full(Path.Combine(m.Directory, m.Proofs!)));
 
     private static string Full(string path) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(GateRun.Own(path)));
 
@@ -36,23 +43,24 @@ internal sealed class ProofFolders(string root, IEnumerable<Manifest> existing)
             yield return current;
     }
 
-    private static bool IsGenerated(string file) =>
-        GeneratedExtensions.Contains(Path.GetExtension(file))
-        || Path.GetFileName(file) is ProofFiles.List or "README.md";
-
     // Beside the directory, as `proofs` is beside `specs`, unless that would be outside what gets committed.
     private string Home()
     {
         var directory = Full(root);
         var repository = SelfAndAncestors(directory)
             .FirstOrDefault(path => RepositoryMarkers.Any(marker => Path.Exists(Path.Combine(path, marker))));
-        var isTop = repository is null ? SelfAndAncestors(Full(".")).Contains(directory) : repository == directory;
+        var isTop = repository is null ? Contains(directory, ".") : repository == directory;
         return isTop ? directory : Path.GetDirectoryName(directory) ?? directory;
     }
 
-    // An update deletes whatever it has not generated there, so the directory must not hold anybody else's files.
+    // The gate fails on any file there that it has not generated.
     private bool IsFree(string path) =>
-        !taken.Exists(other => SelfAndAncestors(other).Contains(path))
+        !taken.Exists(other => Contains(path, other))
         && !File.Exists(path)
-        && (!Directory.Exists(path) || Files.In(path, "", below: true).All(IsGenerated));
+        && (
+            !Directory.Exists(path)
+            || Files
+                .In(path, "", below: true)
+                .All(file => Path.GetFileName(file) == "README.md" || Ownership.IsGenerated(disk, file))
+        );
 }

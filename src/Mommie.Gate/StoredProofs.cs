@@ -78,10 +78,10 @@ internal sealed class StoredProofs(
     }
 
     /// <summary>
-    /// The files to write. Lemmas that still suffice are kept, and so is a current script. If an invariant cannot be proved,
-    /// nothing is replaced.
+    /// The files to write. Lemmas that still suffice are kept, and so is a current script. Null if an invariant cannot be
+    /// proved.
     /// </summary>
-    internal IReadOnlyList<(string Path, string Text)> Update()
+    internal IReadOnlyList<(string Path, string Text)>? Update()
     {
         var lemmas = Lemmas();
         var report = lemmas is null ? null : Prove(lemmas, infers: true);
@@ -104,7 +104,7 @@ internal sealed class StoredProofs(
                 )
         );
         if (!IsProved(report) || lemmas is null)
-            return [];
+            return null;
         if (written is not null)
             disk.Write(WrittenProof.UsesPath(written), report.Induction!.Uses);
         return

@@ -18,7 +18,7 @@ internal readonly record struct TlaLayout(string Root, bool IsNested)
 
     /// <summary>
     /// The layout that an update writes: that of the old manifest, or nested if there is an empty <c>tla</c> directory.
-    /// One that already holds files may be the user's own, and the update would delete them as stale.
+    /// One that already holds files may be the user's own.
     /// </summary>
     internal static TlaLayout ForUpdate(string root, Manifest? old)
     {

@@ -193,7 +193,12 @@ internal sealed class Files(Stream standardInput)
     /// <summary>The files below or in a directory whose names end in <paramref name="suffix"/>, in ordinal order.</summary>
     internal static IReadOnlyList<string> In(string directory, string suffix, bool below = false)
     {
-        var options = new EnumerationOptions { RecurseSubdirectories = below, MatchCasing = MatchCasing.CaseSensitive };
+        var options = new EnumerationOptions
+        {
+            RecurseSubdirectories = below,
+            MatchCasing = MatchCasing.CaseSensitive,
+            IgnoreInaccessible = false,
+        };
         try
         {
             return Directory

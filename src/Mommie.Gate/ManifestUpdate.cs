@@ -1,0 +1,207 @@
+using Mommie.Api;
+using Mommie.Tooling.Input;
+
+namespace Mommie.Gate;
+
+/// <summary>
+/// Updates one manifest with its generated files. It writes all of them or none: a program with an error has no MODELs and no
+/// proofs, and recording that would erase its expectations, the marks set by hand and its inferred lemmas.
+/// </summary>
+/// <param name="run">Verifies the programs, and collects the report.</param>
+/// <param name="old">The manifest that is replaced, if any.</param>
+/// <param name="manifest">The new one, still without programs.</param>
+internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manifest)
+{
+    private readonly TlaLayout layout = TlaLayout.ForUpdate(manifest.Directory, old);
+    private readonly Dictionary<string, string> generated = new(StringComparer.Ordinal);
+    private readonly List<ProgramEntry> entries = [];
+
+    // The subdirectories of PROOFS that belong to this manifest's programs, past and present. Another manifest may use others.
+    private readonly HashSet<string> programNames = new(StringComparer.Ordinal);
+
+    // Files that the old manifest accounts for are replaced however damaged they are.
+    private readonly HashSet<string> accounted = new(StringComparer.Ordinal);
+
+    private string ProofRoot => GateRun.Proofs(manifest, manifest.Proofs!);
+
+    /// <summary>Verifies the programs, and records what it finds if a manifest can expect all of it.</summary>
+    internal void Apply(IEnumerable<string> programs)
+    {
+        foreach (var entry in old?.Programs ?? [])
+        {
+            accounted.UnionWith(entry.Tla.Select(file => Path.Combine(manifest.Directory, file)));
+            programNames.UnionWith(entry.Tla.Append(entry.File).Select(file => Path.GetFileNameWithoutExtension(file)));
+        }
+
+        var recordable = programs.Select(Observe).ToList();
+        if (recordable.Contains(false) || !SparesForeignFiles())
+        {
+            run.Lines.Add($"left {manifest.Path} and its generated files unchanged");
+            return;
+        }
+
+        foreach (var (file, text) in generated)
+        {
+            run.GeneratedFiles++;
+            if (run.Disk.Write(file, text))
+                run.Lines.Add($"wrote {file}");
+        }
+
+        RemoveStaleFiles();
+        if (entries.Count == 0)
+            Remove(manifest.Path);
+        else if (run.Disk.Write(manifest.Path, ManifestWriter.Text(manifest with { Programs = entries })))
+            run.Lines.Add($"wrote {manifest.Path}");
+        if (old is not null)
+            run.Changes.AddRange(VerdictChanges.Between(old, entries));
+    }
+
+    // False if the program cannot be recorded; a finding then says why.
+    private bool Observe(string program)
+    {
+        var file = Path.GetFileName(program);
+        var deployments = DeploymentSearch.Below(run.Disk, run.Disk.Read(program)).Select(d => Relative(d.Path));
+        var entry = old?.Programs.FirstOrDefault(p => p.File == file);
+        var (report, tla, names) = run.Observe(
+            manifest,
+            layout,
+            file,
+            entry,
+            deployments,
+            generated,
+            proofsAsFound: false
+        );
+        entries.Add(
+            new ProgramEntry(
+                file,
+                tla,
+                [.. Models(entry, report.Models, names)],
+                [.. report.Deployments.Select(d => Expectations.Of(d, Relative(d.File)))],
+                entry?.Proved ?? []
+            )
+        );
+        programNames.Add(report.ProgramName);
+        if (entry is not null)
+        {
+            var folder = Path.Combine(ProofRoot, report.ProgramName);
+            accounted.UnionWith(
+                entry.Deployments.Select(d => Path.Combine(folder, Path.ChangeExtension(d.File, ".smt2")))
+            );
+            accounted.Add(Path.Combine(folder, ProofFiles.List));
+        }
+
+        run.Walk(program, entry, names);
+        foreach (var missed in report.Models.SelectMany(m => m.Reachable).Where(r => r.Witness is null))
+            run.Find(missed.Diagnostic.Code, program, missed.Diagnostic.Message, missed.Diagnostic.Span);
+        var isProved = ProveInvariants(entry, report);
+        return IsDecided(program, report) && isProved && report.Verdict != Verdict.Error;
+    }
+
+    private bool ProveInvariants(ProgramEntry? entry, VerifyReport report)
+    {
+        if (run.ProofsOfInvariants(manifest, entry, report, generated) is not { } proofs)
+            return entry is not { Proved.Count: > 0 };
+        var files = proofs.Update();
+        foreach (var (file, text) in files ?? [])
+            generated[file] = text;
+        accounted.UnionWith(proofs.Paths);
+        run.Record(proofs);
+        return files is not null;
+    }
+
+    private bool IsDecided(string program, VerifyReport report)
+    {
+        List<string> undecided =
+        [
+            .. report
+                .Models.Where(m => m.Verdict == ModelVerdict.Undecided)
+                .Select(m => $"MODEL {m.Name} is undecided, which no manifest can expect: {m.Reason}"),
+            .. report
+                .Deployments.Where(d => d.Verdict is not (ProofVerdict.Proved or ProofVerdict.Refuted))
+                .Select(d => $"DEPLOYMENT {d.Name} is undecided, which no manifest can expect"),
+        ];
+        foreach (var message in undecided)
+            run.Refuse("MOM8103", program, message, $"`mommie verify {program}` shows why.");
+        return undecided.Count == 0;
+    }
+
+    private bool SparesForeignFiles()
+    {
+        if (ProofFolders.Contains(ProofRoot, manifest.Directory))
+        {
+            run.Refuse(
+                "MOM8102",
+                manifest.Path,
+                $"the \"proofs\" directory, {manifest.Proofs}, contains the programs",
+                "Name a directory that holds nothing but generated proofs."
+            );
+            return false;
+        }
+
+        var foreign = generated
+            .Keys.Where(file =>
+                File.Exists(file) && !accounted.Contains(file) && !Ownership.IsGenerated(run.Disk, file)
+            )
+            .ToList();
+        foreach (var file in foreign)
+            run.Refuse(
+                "MOM8004",
+                file,
+                "the gate needs this name, but it did not write the file",
+                "Move or rename it."
+            );
+        return foreign.Count == 0;
+    }
+
+    private void RemoveStaleFiles()
+    {
+        foreach (var stale in run.Generatable(manifest, layout).Where(file => !generated.ContainsKey(file)).ToList())
+        {
+            if (Ownership.IsGenerated(run.Disk, stale) && IsOurs(stale))
+                Remove(stale);
+            else
+                run.FindForeign(stale);
+        }
+    }
+
+    private bool IsOurs(string file) =>
+        !ProofFolders.Contains(ProofRoot, file)
+        || (
+            programNames.Contains(Path.GetRelativePath(ProofRoot, file).Split(Path.DirectorySeparatorChar)[0])
+            && !Ownership.IsBehindLink(ProofRoot, file)
+        );
+
+    private void Remove(string file)
+    {
+        Files.Delete(file);
+        run.Lines.Add($"removed {file}");
+    }
+
+    // What is expected of the MODELs, in the order of the program: of those left out, what was.
+    private IEnumerable<ModelEntry> Models(
+        ProgramEntry? entry,
+        IReadOnlyList<ModelReport> found,
+        IReadOnlyList<string> names
+    )
+    {
+        foreach (var name in names)
+        {
+            var before = entry?.Models.FirstOrDefault(m => m.Name == name);
+            if (found.FirstOrDefault(m => m.Name == name) is { } report)
+                yield return Expectations.Of(report) with
+                {
+                    Long = before?.Long ?? false,
+                };
+            else if (before is not null)
+                yield return before with
+                {
+                    Semantics = before.Walks is null
+                        ? before.Semantics ?? (old?.Semantics < Manifest.Present ? old.Semantics : null)
+                        : null,
+                };
+        }
+    }
+
+    private string Relative(string path) =>
+        Path.GetRelativePath(GateRun.Own(manifest.Directory), path).Replace('\\', '/');
+}

@@ -1,0 +1,60 @@
+using System.Text.RegularExpressions;
+using Mommie.Tooling.Input;
+
+namespace Mommie.Gate;
+
+/// <summary>Tells the files that the gate wrote from the user's own, which an update must neither replace nor delete.</summary>
+internal static partial class Ownership
+{
+    /// <summary>Whether the file begins as some release of the gate writes that kind of file. An empty one has nothing to lose.</summary>
+    internal static bool IsGenerated(Files disk, string path)
+    {
+        var header = Path.GetExtension(path) switch
+        {
+            ".tla" or ".cfg" => TlaHeader(),
+            ".smt2" => ScriptHeader(),
+            ".lemmas" => LemmaHeader(),
+            _ => Path.GetFileName(path) == ProofFiles.List ? ListHeader() : null,
+        };
+        try
+        {
+            return header is not null && disk.Read(path).Text is var text && (text.Length == 0 || header.IsMatch(text));
+        }
+        catch (InputException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Whether the path leads through a symbolic link below <paramref name="root"/>, and so out of the gate's directory.</summary>
+    internal static bool IsBehindLink(string root, string path)
+    {
+        var top = Path.TrimEndingDirectorySeparator(Path.GetFullPath(root));
+        for (
+            var folder = new FileInfo(path).Directory;
+            folder is not null && folder.FullName != top;
+            folder = folder.Parent
+        )
+        {
+            if (folder.LinkTarget is not null)
+                return true;
+        }
+
+        return false;
+    }
+
+    [GeneratedRegex(@"\A(.*\n)?\\\* (Generated from|MODEL \S+ of) ")]
+    private static partial Regex TlaHeader();
+
+    // The invariants' script, a deployment's, or that of one obligation as `verify --proofs` writes it.
+    [GeneratedRegex(
+        @"\A; (fingerprint [0-9a-f]{64}|\S+, deployment \S+: every |[A-Z-]+: .*\n(;.*\n)*\(set-(logic|option) )"
+    )]
+    private static partial Regex ScriptHeader();
+
+    [GeneratedRegex(@"\A; MOMMIE lemmas, ")]
+    private static partial Regex LemmaHeader();
+
+    [GeneratedRegex("""\A\{\s*"program": "[^"]*",\s*"(solver|deployment)": """)]
+    private static partial Regex ListHeader();
+}
