@@ -569,6 +569,29 @@ type private Replayer(started: Started, recording: Recording) =
         with Wrong message ->
             Error message
 
+/// Simulated nodes show the variables that record their OUTPUTs. Those follow from the EMITs, which each step is compared by.
+let private withoutOutputRecords (started: Started) (recording: Recording) : Recording =
+    let isRecord (change: Change) : bool =
+        started.World.Instances
+        |> Seq.exists (fun node ->
+            node.Principal.Text = change.Node
+            && Mommie.Core.Model.Outputs.isRecord node.Plan.Node change.Name)
+
+    let own: Change list -> Change list = List.filter (isRecord >> not)
+
+    let steps =
+        [
+            for step in recording.Trace.Steps -> { step with Changes = own step.Changes }
+        ]
+
+    let trace =
+        { recording.Trace with
+            Initial = own recording.Trace.Initial
+            Steps = steps
+        }
+
+    { recording with Trace = trace }
+
 /// Holds a trace of a real run against its program: what could fire next, were delays over, or the first step that the program does not have.
 /// `before` takes the number of each step, and the states that it starts from. `claim` says why a last state does not violate what the trace says.
 /// `observe` is the `Compiler.Observe` of the replay.
@@ -600,6 +623,7 @@ let replay
             match placements started with
             | Error d -> Error [ d ]
             | Ok placements ->
+                let recording = withoutOutputRecords started recording
                 let replayer = Replayer(started, recording)
 
                 let refused step (reason: Reason) =

@@ -69,7 +69,10 @@ public sealed class OutputClaimTests : IDisposable
             "lan.deploy",
             "DEPLOYMENT lan FOR Notes\n[Principals]\n  s1 : Sender;\n  r1 : Receiver;\n[Authentication]\n  S <-> R : HMAC-SHA256;\n"
         );
-        Expect(ExitCode.Refuted, "Once", Tool.Run("simulate", Save($"{Sent}\n{Once}"), "--deployment", deployment));
+        var program = Save($"{Sent}\n{Once}");
+        var trace = scratch.PathOf("run.jsonl");
+        Expect(ExitCode.Refuted, "Once", Tool.Run("simulate", program, "--deployment", deployment, "--trace", trace));
+        Assert.Contains("all valid", Tool.Run("replay", program, trace).Output);
     }
 
     [Fact]
