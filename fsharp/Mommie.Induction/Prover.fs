@@ -273,22 +273,54 @@ let prove (solver: ISolver) (written: Program) (request: Request) : Result =
         | Verdict.Undecided failure -> failure.Obstacle.IsContradictory
         | Verdict.Proved _ -> false
 
-    let attempt (consistency: Certificates.Section) : Result =
+    let consistency (limit: TimeSpan) : Result<Consistency.Evidence, Obstacle> =
+        use patience = limited request.Cancel limit
+        Consistency.check sessions.Head patience.Token
+
+    let uses (doubtful: Premise list) (_: Claim, verdict: Verdict, _: TimeSpan) : bool =
+        match verdict with
+        | Verdict.Proved proof -> proof.Needs |> List.exists (fun premise -> List.contains premise doubtful)
+        | Verdict.Undecided _ -> false
+
+    /// A proof stands if the premises that it uses have an instance. The search gets the whole time limit only if one depends on it.
+    let withhold (doubtful: Premise list) (result: Result) : Result =
+        if not (List.exists (uses doubtful) result.Verdicts) then
+            result
+        else
+            problem.Stop <- request.Cancel
+
+            match consistency request.TimeLimit with
+            | Error obstacle -> refuse obstacle
+            | Ok evidence ->
+                let judge (claim: Claim, _: Verdict, time: TimeSpan as found) : Claim * Verdict * TimeSpan =
+                    if uses evidence.Doubtful found then
+                        claim, Verdicts.undecided Obstacle.NoInstanceFound, time
+                    else
+                        found
+
+                { result with
+                    Verdicts = List.map judge result.Verdicts
+                    Cache = ""
+                }
+
+    let attempt (evidence: Consistency.Evidence) : Result =
+        let section = Certificates.consistency evidence.Model
+
         let result =
             match request.Lemmas with
-            | Lemmas.Written aids -> checkWritten sessions request aids consistency
-            | _ -> decide sessions request consistency
+            | Lemmas.Written aids -> checkWritten sessions request aids section
+            | _ -> decide sessions request section
 
         // A contradiction that one proof has found makes the others vacuous too.
         if List.exists isContradictory result.Verdicts then
             refuse Obstacle.Contradictory
         else
-            result
+            withhold evidence.Doubtful result
 
     try
         try
-            match Consistency.check sessions.Head with
-            | Ok model -> attempt (Certificates.consistency model)
+            match consistency (min (request.TimeLimit / 4.0) (TimeSpan.FromSeconds 10.0)) with
+            | Ok evidence -> attempt evidence
             | Error obstacle -> refuse obstacle
         with :? OperationCanceledException ->
             refuse Obstacle.Interrupted

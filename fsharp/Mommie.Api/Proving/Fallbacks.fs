@@ -100,7 +100,22 @@ let private again
                 Explains = false
             }
 
-        merged result (Prover.prove solver job.Alone quiet), refuted
+        let second = Prover.prove solver job.Alone quiet
+
+        match
+            failuresOf second
+            |> List.tryFind (fun (_, failure) -> failure.Obstacle.IsContradictory)
+        with
+        // It makes the proofs of the first attempt vacuous too.
+        | Some(_, failure) ->
+            { second with
+                Verdicts =
+                    [
+                        for claim, _, time in result.Verdicts -> claim, Outcome.Verdict.Undecided failure, time
+                    ]
+            },
+            refuted
+        | None -> merged result second, refuted
 
 let private inferring (job: Job, solver: Solver.ISolver) ((result, refuted): Findings) : Findings =
     match openClaims job (result, refuted) with

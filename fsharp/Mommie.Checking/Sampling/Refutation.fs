@@ -90,6 +90,12 @@ let refutes (program: Program) (model: Model) (result: ModelResult) : Goal optio
 /// The written MODELs that a proof speaks about: the ASSUMEs hold, and no constant quorum size is below 1.
 let writtenModels (program: Program) : Model list = (Instances.Synthesiser program).Written
 
+/// One small instance of each shape that the searches use, where constants for it are found.
+let smallModels (cancel: CancellationToken) (program: Program) : Model seq =
+    seq { 0 .. Instances.shapes - 1 }
+    |> Seq.takeWhile (fun _ -> not cancel.IsCancellationRequested)
+    |> Seq.choose (Instances.Synthesiser program).Instance
+
 /// A violating walk.
 type private Finding =
     {

@@ -1,22 +1,93 @@
 /// Whether ASSUME and FAULTS admit an instance. If they do not, anything can be proved.
 module internal Mommie.Induction.Consistency
 
+open System.Threading
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.ResolvedModel
+open Mommie.Checking
 open Mommie.Induction.Outcome
+open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
+open Mommie.Induction.Formulas
+open Mommie.Induction.Structures
 open Mommie.Induction.Sessions
 open Mommie.Induction.Instantiation
 
-let private hasQuantifier (problem: Problem) : bool =
-    problem.System.Axioms
-    |> List.filter _.Premise.IsSome
-    |> List.collect (_.Formula >> subterms)
-    |> List.exists _.Op.IsExists
+/// How many distinct members the search gives a set of principals that must have at least as many.
+let private mostMembers: int64 = 6L
 
-let private hasInstanceInModel (program: Program) : bool =
-    program.Models
-    |> List.exists (fun model -> ResolvedModel(program, model).Refusal.IsNone)
+let private isNonlinear (meaning: Meaning) : bool =
+    meaning.IsProduct || meaning.IsQuotient || meaning.IsRemainder
+
+/// The translation has left out a part of it, such as the size of a set of integers.
+let private isApproximate (formula: Term) : bool =
+    symbolsOf formula |> List.exists _.Meaning.IsUnknown
+
+/// A model of a few instances of it need not be an instance of the program.
+let private isInexact (formula: Term) : bool =
+    isApproximate formula
+    || subterms formula |> List.exists _.Op.IsExists
+    || symbolsOf formula |> List.exists (_.Meaning >> isNonlinear)
+
+let private premisesWhere (condition: Term -> bool) (problem: Problem) : Premise list =
+    problem.System.Axioms
+    |> List.filter (_.Formula >> condition)
+    |> List.choose _.Premise
+
+/// Whether the evaluator accepts the constants of a MODEL, or of a small instance as the search for runs makes them.
+let private hasEvaluatedInstance (patience: CancellationToken) (program: Program) : bool =
+    Refutation.smallModels patience program
+    |> Seq.append program.Models
+    |> Seq.exists (fun model -> ResolvedModel(program, model).Refusal.IsNone)
+
+/// None if it is undefined or may overflow.
+let private compute (meaning: Meaning) (a: int64) (b: int64) : int64 option =
+    let isSmall (x: int64) : bool = x = int64 (int x)
+
+    match meaning with
+    | _ when not (isSmall a && isSmall b) -> None
+    | Meaning.Product -> Some(a * b)
+    | Meaning.Quotient when b <> 0L -> Some(quotient a b)
+    | Meaning.Remainder when b <> 0L -> Some(remainder a b)
+    | _ -> None
+
+/// The true value of each product, quotient and remainder at the model's operands.
+let private arithmetic (model: Relevance.Model) : Relevance.Instance list =
+    [
+        for term in model.Applications do
+            match term.Op, term.Arguments with
+            | Op.Apply symbol, [| a; b |] when isNonlinear symbol.Meaning ->
+                let x, y = model.ValueOf a, model.ValueOf b
+
+                for value in Option.toList (compute symbol.Meaning x y) do
+                    if value <> model.ValueOf term then
+                        {
+                            Triggers = [ term ]
+                            Formula =
+                                implies (conj [ equal a (number x); equal b (number y) ]) (equal term (number value))
+                        }
+            | _ -> ()
+    ]
+
+/// Distinct members of the sets that the premises bound from below. The counting rules are content with one.
+let private members (model: Relevance.Model) : Relevance.Instance list =
+    [
+        for quorum, holds, size in model.Quorums do
+            if holds && size > 1L && model.GenerationOf quorum = 0 then
+                let count = min size mostMembers
+                let var = (boundBy quorum.Op).Head
+                let vars = List.init (int count) (fun _ -> renamed var)
+
+                let each =
+                    [ for one in vars -> substitute [ (var, variable one) ] quorum.Arguments[0] ]
+
+                {
+                    Triggers = [ quorum ]
+                    Formula =
+                        exists vars (conj (distinct (List.map variable vars) :: each))
+                        |> implies (conj [ quorum; atMost (number count) quorum.Arguments[1] ])
+                }
+    ]
 
 /// That each chain such as `boss[boss[p]]` returns to one of its own values. A finite model then closes quickly.
 let private cycles (model: Relevance.Model) : Term list =
@@ -25,7 +96,7 @@ let private cycles (model: Relevance.Model) : Term list =
             let inner = (subterms term).Tail |> List.filter (fun part -> part.Sort = term.Sort)
 
             if inner.Length >= 2 && not (term.Sort.IsInt || term.Sort.IsBool) then
-                Formulas.disj (List.map (Formulas.equal term) inner)
+                disj (List.map (equal term) inner)
     ]
 
 /// A model of some instances of a quantifier shows nothing: an obligation may bring the terms at which it fails. This search tries every
@@ -34,28 +105,60 @@ let private exhaustive: Question<IHypothesis> =
     [
         Preferences cycles
         WholeRanges
+        Facts arithmetic
         yield! deepening []
         Depth 1_000
+        Facts members
         Extensionality
         Coincidences
     ]
-    |> question Formulas.yes
+    |> question yes
 
-/// A model of the premises, for the first question of each script, or why nothing can be proved.
-let check (session: Session) : Result<GroundProof<IHypothesis>, Obstacle> =
-    let program = session.Problem.System.Program
+/// What is known of the premises, if they have not been refuted.
+type Evidence =
+    {
+        /// a model of some of their instances, for the first question of each script
+        Model: GroundProof<IHypothesis>
+        /// those of which no instance was found, and which no proof may use
+        Doubtful: Premise list
+    }
 
-    let decide (whenTooLarge: Obstacle) (asked: Question<IHypothesis>) : Result<GroundProof<IHypothesis>, Obstacle> =
-        match ask session asked with
-        | Satisfied(_, proof) -> Ok proof
+/// The error says why nothing can be proved. `patience` ends the search for an instance alone.
+let check (session: Session) (patience: CancellationToken) : Result<Evidence, Obstacle> =
+    let problem = session.Problem
+    let inexact = premisesWhere isInexact problem
+
+    let bounded (depth: int) (doubtful: Premise list) : Result<Evidence, Obstacle> =
+        match ask session (question yes (deepeningTo depth [ Extensionality ])) with
+        | Satisfied(_, model) -> Ok { Model = model; Doubtful = doubtful }
         | Refuted _ -> Error Obstacle.Contradictory
-        | TooLarge -> Error whenTooLarge
+        | TooLarge -> Error(Obstacle.SolverFailed "the solver cannot decide whether the ASSUMEs admit an instance")
         | SolverError reason -> Error(Obstacle.SolverFailed reason)
 
-    let bounded (depth: int) : Result<GroundProof<IHypothesis>, Obstacle> =
-        question Formulas.yes (deepeningTo depth [])
-        |> decide (Obstacle.SolverFailed "the solver cannot decide whether the ASSUMEs admit an instance")
+    let search () : Reply<IHypothesis> =
+        let stop = problem.Stop
+        problem.Stop <- patience
 
-    if not (hasQuantifier session.Problem) then bounded 4
-    elif hasInstanceInModel program then bounded 1
-    else decide Obstacle.NoInstanceFound exhaustive
+        try
+            try
+                ask session exhaustive
+            with :? System.OperationCanceledException when not stop.IsCancellationRequested ->
+                TooLarge
+        finally
+            problem.Stop <- stop
+
+    if inexact.IsEmpty then
+        bounded 4 []
+    elif hasEvaluatedInstance patience problem.System.Program then
+        bounded 1 []
+    else
+        match search () with
+        | Satisfied(_, model) ->
+            Ok
+                {
+                    Model = model
+                    Doubtful = premisesWhere isApproximate problem
+                }
+        | Refuted _ -> Error Obstacle.Contradictory
+        | TooLarge -> bounded 1 inexact
+        | SolverError reason -> Error(Obstacle.SolverFailed reason)

@@ -42,6 +42,8 @@ type Resource<'h> =
     | Coincidences
     /// every member of each range of integers; short ranges are preferred
     | WholeRanges
+    /// valid formulas that the model may violate
+    | Facts of (Model -> Instance list)
     /// formulas that a model should satisfy if it can
     | Preferences of (Model -> Term list)
 
@@ -164,6 +166,7 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
     let mutable depth = 0
     let mutable guessing = Guessing.Elements
     let mutable isCut = false
+    let mutable isTooWide = false
 
     /// The candidates for instances in the current model, by generation.
     let candidates =
@@ -183,6 +186,8 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
         not added.IsEmpty
 
     let addInstance (generation: int, instance: Instance) : unit =
+        problem.Stop.ThrowIfCancellationRequested()
+
         if asserted.Add instance.Formula then
             grounder.Generation <- generation
             grounder.Assert instance.Formula
@@ -345,7 +350,11 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
                 let ranges = List.choose Ranges.rangeOf (List.ofSeq model.Universals)
 
                 prefer (List.collect Ranges.shortness ranges)
-                || addAll (wholeRanges model ranges)
+                || (match wholeRanges model ranges with
+                    | found when found.Length > instancesPerRound * question.Rounds ->
+                        isTooWide <- true
+                        true
+                    | found -> addAll found)
             | Guessed(source, limit) ->
                 depth <- limit
                 guessing <- source
@@ -353,6 +362,7 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
                 addAll (List.ofSeq model.Universals |> List.collect (violations model.Structure))
                 || addAll (countingFacts Counting.Effort.Common model)
             | AllCountingFacts -> addAll (countingFacts Counting.Effort.Full model)
+            | Facts find -> addAll [ for instance in List.filter isNew (find model) -> 0, instance ]
             | Preferences wishes -> prefer (wishes model)
 
         candidates.Clear()
@@ -419,7 +429,9 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
 
             let isRefined = refine model
 
-            if isRefined then
+            if isTooWide then
+                TooLarge
+            elif isRefined then
                 run (round + 1)
             else
                 let deepest =

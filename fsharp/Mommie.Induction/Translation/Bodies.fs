@@ -84,13 +84,24 @@ let private chosenWrite (env: Env) (written: Lambda) : Term =
         ite (written.At last) last any
     | only -> only
 
-/// The value of an accumulator after its loop.
-let private accumulated (env: Env) (loop: Statement) (isOrdered: bool) (before: Value) (write: Effect<Write>) : Value =
-    let vars = List.except env.Scope write.Vars
+/// The iterations of a loop over a set that write to the same place write the same value. `env` is that around the loop.
+let private requireAgreement (env: Env) (loop: Statement) (write: Effect<Write>) : unit =
+    let agree: Term -> Term -> unit =
+        Expressions.requireFunctional
+            env
+            loop.Span
+            "the order of FOREACH matters"
+            (List.except env.Scope write.Vars)
+            write.Condition
 
-    let requireAgreement (key: Term) (item: Term) : unit =
-        if not isOrdered then
-            Expressions.requireFunctional env loop.Span "the order of FOREACH matters" vars write.Condition key item
+    match write.What with
+    | Added _ -> ()
+    | Keyed(key, item) -> agree key item
+    | Overwritten item -> agree yes item
+
+/// The value of an accumulator after its loop.
+let private accumulated (env: Env) (before: Value) (write: Effect<Write>) : Value =
+    let vars = List.except env.Scope write.Vars
 
     match write.What with
     | Added added ->
@@ -101,7 +112,6 @@ let private accumulated (env: Env) (loop: Statement) (isOrdered: bool) (before: 
 
         Members(lambda "x" members.Parameter.Sort (fun x -> disj [ members.At x; isAdded x ]))
     | Keyed(key, item) ->
-        requireAgreement key item
         let k = Var("k", key.Sort)
         let written = image vars (conj [ write.Condition; equal (variable k) key ]) item
 
@@ -113,21 +123,21 @@ let private accumulated (env: Env) (loop: Statement) (isOrdered: bool) (before: 
 
         overlay before (Entries(image vars write.Condition key, values))
     | Overwritten item ->
-        requireAgreement yes item
         either (exists vars write.Condition) (Scalar(chosenWrite env (image vars write.Condition item))) before
 
 /// UNTIL, CITING and RETIRE change nothing, but their expressions are evaluated.
-let private evaluatePattern (env: Env) (pattern: Pattern) : unit =
+let private evaluatePattern (source: Patterns.Source) (env: Env) (pattern: Pattern) : unit =
     let quiet = Log env.Log.NextUnknown
 
-    Expressions.rangeOf { env with Log = quiet } [ FromKnown { pattern with Verifier = AnyVerifier } ]
+    Expressions.rangeOf { env with Log = quiet } []
+    |> Expressions.matched source { pattern with Verifier = AnyVerifier }
     |> ignore
 
     env.Log.Obligations.AddRange quiet.Obligations
 
 let rec private evaluateCitation (env: Env) (citation: Citation) : unit =
     match citation with
-    | CitePattern pattern -> evaluatePattern env pattern
+    | CitePattern pattern -> evaluatePattern Patterns.Source.Available env pattern
     | CiteForall(generators, inner) ->
         evaluateCitation (Expressions.rangeOf env (List.map Generate generators)).Inner inner
 
@@ -142,7 +152,7 @@ let private publish (at: Position) (statement: Publish) : unit =
     let record =
         Expressions.termAt env (Sort.Record statement.RecordType) statement.Record
 
-    statement.Until |> Option.iter (evaluatePattern env)
+    statement.Until |> Option.iter (evaluatePattern Patterns.Source.Future env)
     statement.Citing |> List.iter (evaluateCitation env)
 
     let publication =
@@ -322,7 +332,7 @@ and private execute (at: Position) (statement: Statement) : Position =
         at
     // Whether a later trigger needs what it retires is a claim of its own, which only `verify` checks.
     | Retire pattern ->
-        evaluatePattern env pattern
+        evaluatePattern Patterns.Source.Available env pattern
         at
     | Annotation(GhostCode code) ->
         let after =
@@ -416,17 +426,23 @@ and private loop
     for name, invariant, additions in growing do
         conclude at invariant (retained at.Env exit.Env.Variables[name] additions)
 
+    let around (name: string) : Env =
+        { at.Env with
+            IsQuiet = not (isReal name)
+        }
+
+    // An enclosing loop over a sequence applies its writes without this test, so it is made here for those too.
+    if not isOrdered then
+        for KeyValue(name, writes) in at.Deferred do
+            for write in writes |> Seq.filter (fun write -> List.contains var write.Vars) do
+                requireAgreement (around name) statement write
+
     (exit, accumulators)
     ||> List.fold (fun position name ->
-        let apply =
-            accumulated
-                { at.Env with
-                    IsQuiet = not (isReal name)
-                }
-                statement
-                isOrdered
+        if not isOrdered then
+            Seq.iter (requireAgreement (around name) statement) deferred[name]
 
-        withVariable name (Seq.fold apply at.Env.Variables[name] deferred[name]) position)
+        withVariable name (Seq.fold (accumulated (around name)) at.Env.Variables[name] deferred[name]) position)
 
 and private maintain
     (entry: Position, before: Position, exit: Position)

@@ -263,7 +263,7 @@ and private quantified (env: Env) (e: Expr) : Value =
         Scalar(exists range.Vars range.Condition)
     | _ -> invalidArg (nameof e) "the expression binds no names"
 
-and private matched (source: Patterns.Source) (pattern: Pattern) (range: Range) : Range =
+and matched (source: Patterns.Source) (pattern: Pattern) (range: Range) : Range =
     let m = Patterns.declare range.Inner.Program pattern
 
     let named =

@@ -17,6 +17,8 @@ type Source =
     /// what honest issuers have published, and every record from a Byzantine issuer
     | Available
     | Published
+    /// any statement at all: an UNTIL is tested against those that arrive later, of which the present state says nothing
+    | Future
 
 /// The variables of one match.
 type Match =
@@ -173,6 +175,7 @@ let private said (translate: Env -> Expr -> Value) (env: Env) (source: Source) (
         | _ -> published
 
     match source, m.Pattern.Verifier, relation with
+    | Source.Future, _, _ -> yes
     | Source.Published, _, _ when m.Pattern.Auditor.IsNoAuditor -> sent
     | Source.Published, _, _ -> conj [ sent; approximate env m.Pattern.Span "the auditors in PUBLISHED" Sort.Bool ]
     | Source.Available, VerifierMe, Some addressed -> disj [ apply addressed (issuer :: env.Me :: fields); lie ]

@@ -130,6 +130,26 @@ let private specTest (path: string, violated: string list) : Test =
         | goals -> expectUnproved (samples program) program goals
     }
 
+/// No Ack exists when the Ask is published, and each later one holds NIL.
+let private untilProgram (condition: string) : string =
+    $$$"""PROGRAM Until
+ROLE Client C;
+ROLE Server S;
+RECORD Ask { }
+RECORD Ack { Client client; OPTION<Int> n; }
+NODE Client IN C {
+  VAR Bool sent <- FALSE;
+  INPUT go();
+  TRANSITION Go ON go() WHERE !sent
+  @@{ sent <- TRUE; PUBLISH [ME, S, NOONE] Ask() UNTIL [_, ME, NOONE] Ack a {{ client == ME; WHERE {{{condition}}}; }}; @@}
+}
+NODE Server IN S {
+  TRANSITION Hear WHEN [c C == 1, ME, NOONE] Ask @@{ PUBLISH [ME, c, NOONE] Ack(c, NIL); @@}
+}
+INVARIANT Asked : FORALL [c, _, _] Ask a : c.sent
+INVARIANT Acked : FORALL [_, _, _] Ack a : a.client.sent
+"""
+
 [<Tests>]
 let tests: Test =
     testList
@@ -138,7 +158,16 @@ let tests: Test =
             cases "unsound" [ "EmptyRole"; "KnownElse" ] (fun _ ->
                 named (fun name -> name.EndsWith("Wrong", StringComparison.Ordinal)))
 
-            cases "undefined" [ "ChooseSeveral"; "PickBeforeKnown" ] (fun _ _ -> [ Goal.NoErrors ])
+            cases "undefined" [ "ChooseSeveral"; "OrderInsideSequence"; "PickBeforeKnown" ] (fun _ _ ->
+                [ Goal.NoErrors ])
+
+            test "an UNTIL that fails on a later statement" {
+                let proved (condition: string) : Goal list =
+                    Attempts.proved trueBudget [] (Support.program (untilProgram condition)) [ Goal.NoErrors ]
+
+                Expect.isEmpty (proved "VALUE(a.n) > 0") "of NIL"
+                Expect.isNonEmpty (proved "a.n != NIL && VALUE(a.n) > 0") "guarded"
+            }
 
             cases "mutants" [] (fun text -> named ((=) (Regex.Match(text, @"which makes (\w+) false").Groups[1].Value)))
 

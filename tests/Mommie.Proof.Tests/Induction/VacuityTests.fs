@@ -4,16 +4,24 @@ module Mommie.Proof.Tests.Induction.VacuityTests
 open Expecto
 open Mommie.Induction.Outcome
 
+/// The claim needs `step >= 0`. Assumptions that do not mention `step` get that as a clause of its own.
 let private program (assumptions: string) : string =
+    let sign =
+        if assumptions.Contains "step" then
+            ""
+        else
+            "ASSUME step >= 0;"
+
     $$"""PROGRAM Delays
 ROLE Peer P;
 CONST SEQ<Int> delays;
 CONST Int n;
-{{assumptions}}
+CONST Int step;
+{{assumptions}} {{sign}}
 NODE Peer IN P {
   VAR Int tries <- 0;
   INPUT fail();
-  TRANSITION Retry ON fail() @@{ tries <- tries + 1; @@}
+  TRANSITION Retry ON fail() @@{ tries <- tries + step; @@}
 }
 INVARIANT Claim : FORALL p IN P : p.tries >= 0
 """
@@ -42,8 +50,27 @@ let private cases: (string * string * Obstacle option) list =
         Some Obstacle.Contradictory
 
         "a contradiction that only induction shows",
-        $"ASSUME LEN(delays) >= 2; {rising} ASSUME delays[LEN(delays) - 1] < delays[0];",
+        $"ASSUME LEN(delays) >= 2; {rising} ASSUME delays[LEN(delays) - 1] < delays[0];"
+        + "ASSUME FORALL i IN DOMAIN(delays) : step >= 0;",
         Some Obstacle.NoInstanceFound
+
+        "three members for two slots",
+        "CONST MAP<Peer, Int> slot; ASSUME COUNT(P) == 3;"
+        + "ASSUME FORALL a IN P : (slot[a] IN 0 .. 1) && FORALL b IN P : a != b => slot[a] != slot[b];",
+        Some Obstacle.Contradictory
+
+        "a product that cannot be", "ASSUME n == 2 && COUNT(P) == n * n && COUNT(P) == 1;", Some Obstacle.Contradictory
+        "a large square", "ASSUME n == 100 && COUNT(P) == n * n;", None
+
+        "equal sequences that differ",
+        "CONST SEQ<Int> others; ASSUME LEN(delays) == 0 && LEN(others) == 0 && delays != others;",
+        Some Obstacle.Contradictory
+
+        "a set of integers that is too small",
+        "CONST SET<Int> ports; ASSUME ports SUBSETEQ { 1, 2 }; ASSUME COUNT(ports) == 3; ASSUME COUNT(ports) <= step;",
+        Some Obstacle.NoInstanceFound
+
+        "a set of integers that fits", "CONST SET<Int> ports; ASSUME COUNT(ports) <= step;", None
 
         "nested ranges that contradict each other",
         "ASSUME LEN(delays) >= 2; ASSUME FORALL i IN DOMAIN(delays), j IN DOMAIN(delays) : i != j => delays[i] < delays[j];",
@@ -51,7 +78,7 @@ let private cases: (string * string * Obstacle option) list =
 
         "a contradiction nine principals deep",
         "CONST MAP<Peer, Peer> boss; CONST MAP<Peer, Int> rank; ASSUME COUNT(P) >= 1;"
-        + "ASSUME FORALL p IN P : p IN DOMAIN(boss) && rank[boss[p]] > rank[p] && rank[p] IN 0 .. 8;",
+        + "ASSUME FORALL p IN P : p IN DOMAIN(boss) && rank[boss[p]] > rank[p] && rank[p] IN 0 .. 8 && step >= 0;",
         Some Obstacle.Contradictory
 
         "a hierarchy with a top",
@@ -67,11 +94,15 @@ let private cases: (string * string * Obstacle option) list =
         "a long rising sequence", $"ASSUME LEN(delays) >= 100; {rising}", None
 
         "a range too long to try",
-        "ASSUME n >= 9000; ASSUME FORALL i IN 0 .. n : i % 2 < 2;",
+        "ASSUME n >= 2000000; ASSUME FORALL i IN 0 .. n : i % 2 <= step;",
         Some Obstacle.NoInstanceFound
 
-        "the same with a MODEL",
-        "ASSUME n >= 9000; ASSUME FORALL i IN 0 .. n : i % 2 < 2; MODEL m { P = { p1 }; n = 9000; delays = SEQ{}; }",
+        "the same in an ASSUME that the proof does not use",
+        "ASSUME n >= 2000000; ASSUME FORALL i IN 0 .. n : i % 2 < 2;",
+        None
+
+        "a long range with a MODEL",
+        "ASSUME n >= 9000; ASSUME FORALL i IN 0 .. n : i % 2 <= step; MODEL m { P = { p1 }; n = 9000; step = 1; delays = SEQ{}; }",
         None
     ]
 
