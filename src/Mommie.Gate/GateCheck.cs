@@ -76,6 +76,8 @@ internal sealed class GateCheck(GateRun run)
     private void Check(Manifest manifest, ProgramEntry entry, Dictionary<string, string> generated)
     {
         var path = Path.Combine(manifest.Directory, entry.File);
+        foreach (var twice in entry.Models.GroupBy(m => m.Name).Where(g => g.Count() > 1))
+            run.Find("MOM8102", manifest.Path, $"{entry.File}: MODEL {twice.Key} is listed twice");
         var missing = entry
             .Deployments.Select(d => Path.Combine(manifest.Directory, d.File))
             .Prepend(path)
@@ -192,13 +194,13 @@ internal sealed class GateCheck(GateRun run)
         if (manifest.Semantics < Manifest.Present)
         {
             // Every version has kept proofs of invariants under these names, so theirs is an entry that was deleted.
-            foreach (var path in orphans.Where(IsProofOfInvariants))
+            foreach (var path in orphans.Where(StoredProofs.HasTheirName))
                 Orphaned(path);
             run.GeneratedFiles += generated.Count;
             var others = generated
                 .Where(g => run.Disk.TryRead(g.Key)?.Text != g.Value)
                 .Select(g => g.Key)
-                .Concat(orphans.Where(path => !IsProofOfInvariants(path)))
+                .Concat(orphans.Where(path => !StoredProofs.HasTheirName(path)))
                 .Order(StringComparer.Ordinal)
                 .ToList();
             if (others.Count > 0)
@@ -227,10 +229,6 @@ internal sealed class GateCheck(GateRun run)
 
         orphans.ForEach(Orphaned);
     }
-
-    private static bool IsProofOfInvariants(string path) =>
-        Path.GetFileName(path) == InvariantCertificate.LemmaFile
-        || Path.GetFileName(path) == InvariantCertificate.ScriptFile;
 
     private void Orphaned(string path)
     {

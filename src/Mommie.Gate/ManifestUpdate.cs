@@ -34,7 +34,7 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
         }
 
         var recordable = programs.Select(Observe).ToList();
-        if (recordable.Contains(false) || !SparesForeignFiles())
+        if (recordable.Contains(false) || !ListsOnlyOwnPrograms() || !SparesForeignFiles())
         {
             run.Lines.Add($"left {manifest.Path} and its generated files unchanged");
             return;
@@ -42,7 +42,7 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
 
         foreach (var (file, text) in generated)
         {
-            run.GeneratedFiles++;
+            run.GeneratedFiles += Path.GetExtension(file) == ".uses" ? 0 : 1;
             if (run.Disk.Write(file, text))
                 run.Lines.Add($"wrote {file}");
         }
@@ -104,7 +104,7 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
         var files = proofs.Update();
         foreach (var (file, text) in files ?? [])
             generated[file] = text;
-        accounted.UnionWith(proofs.Paths);
+        accounted.UnionWith(files?.Select(file => file.Path) ?? []);
         run.Record(proofs);
         return files is not null;
     }
@@ -123,6 +123,22 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
         foreach (var message in undecided)
             run.Refuse("MOM8103", program, message, $"`mommie verify {program}` shows why.");
         return undecided.Count == 0;
+    }
+
+    // Such an entry would be dropped, with all that was set by hand.
+    private bool ListsOnlyOwnPrograms()
+    {
+        var elsewhere = (old?.Programs ?? [])
+            .Where(p => p.File != Path.GetFileName(p.File) && File.Exists(Path.Combine(manifest.Directory, p.File)))
+            .ToList();
+        foreach (var entry in elsewhere)
+            run.Refuse(
+                "MOM8102",
+                manifest.Path,
+                $"an update lists each program in the manifest beside it, by its name alone, and this one has {entry.File}",
+                $"Move the entry to that manifest, with \"file\": \"{Path.GetFileName(entry.File)}\"."
+            );
+        return elsewhere.Count == 0;
     }
 
     private bool SparesForeignFiles()
@@ -164,12 +180,22 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
         }
     }
 
-    private bool IsOurs(string file) =>
-        !ProofFolders.Contains(ProofRoot, file)
-        || (
-            programNames.Contains(Path.GetRelativePath(ProofRoot, file).Split(Path.DirectorySeparatorChar)[0])
+    // A header is not enough: a hand-written module often begins as a copy of a generated one.
+    private bool IsOurs(string file)
+    {
+        if (!ProofFolders.Contains(ProofRoot, file))
+            return accounted.Contains(file) || new FileInfo(file).Length == 0;
+        return Path.GetRelativePath(ProofRoot, file).Replace('\\', '/').Split('/', 2) is [var program, var name]
+            && programNames.Contains(program)
             && !Ownership.IsBehindLink(ProofRoot, file)
-        );
+            && (name == ProofFiles.List || StoredProofs.HasTheirName(name) || WasDeployment(name));
+    }
+
+    private bool WasDeployment(string proof) =>
+        (old?.Programs ?? [])
+            .SelectMany(program => program.Deployments)
+            .Select(deployment => Path.ChangeExtension(deployment.File, null))
+            .Any(name => proof == $"{name}.smt2" || proof.StartsWith($"{name}/", StringComparison.Ordinal));
 
     private void Remove(string file)
     {

@@ -12,7 +12,7 @@ internal static partial class Ownership
         var header = Path.GetExtension(path) switch
         {
             ".tla" or ".cfg" => TlaHeader(),
-            ".smt2" => ScriptHeader(),
+            ".smt2" => ObligationName().IsMatch(Path.GetFileName(path)) ? ObligationHeader() : ScriptHeader(),
             ".lemmas" => LemmaHeader(),
             _ => Path.GetFileName(path) == ProofFiles.List ? ListHeader() : null,
         };
@@ -43,12 +43,18 @@ internal static partial class Ownership
         return false;
     }
 
-    [GeneratedRegex(@"\A(.*\n)?\\\* (Generated from|MODEL \S+ of) ")]
+    [GeneratedRegex(@"\A(.*\n)?\\\* (Generated from|MODEL \S+ of) .*\.mommie[.:]")]
     private static partial Regex TlaHeader();
 
-    // The invariants' script, a deployment's, or that of one obligation as `verify --proofs` writes it.
+    // One obligation, as `verify --proofs` writes it.
+    [GeneratedRegex(@"\A[A-Z-]+-[0-9a-f]{8}(-\d+)?\.smt2\z")]
+    private static partial Regex ObligationName();
+
+    [GeneratedRegex(@"\A; [A-Z-]+: ")]
+    private static partial Regex ObligationHeader();
+
     [GeneratedRegex(
-        @"\A; (fingerprint [0-9a-f]{64}|\S+, deployment \S+: every |[A-Z-]+: .*\n(;.*\n)*\(set-(logic|option) )"
+        @"\A; (fingerprint [0-9a-f]{64}|\S+, deployment \S+: every (script|text) that the solver was given)"
     )]
     private static partial Regex ScriptHeader();
 

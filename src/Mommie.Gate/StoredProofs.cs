@@ -40,6 +40,11 @@ internal sealed class StoredProofs(
 
     private string ScriptPath => Path.Combine(folder, InvariantCertificate.ScriptFile);
 
+    /// <summary>Whether a file is named like one that holds proofs of invariants.</summary>
+    internal static bool HasTheirName(string path) =>
+        Path.GetFileName(path) is var name
+        && (name == InvariantCertificate.LemmaFile || name == InvariantCertificate.ScriptFile);
+
     /// <summary>Proves the invariants from the committed lemmas. Never infers.</summary>
     internal void Check()
     {
@@ -105,10 +110,11 @@ internal sealed class StoredProofs(
         );
         if (!IsProved(report) || lemmas is null)
             return null;
-        if (written is not null)
-            disk.Write(WrittenProof.UsesPath(written), report.Induction!.Uses);
         return
         [
+            .. written is null
+                ? Array.Empty<(string, string)>()
+                : [(WrittenProof.UsesPath(written), report.Induction!.Uses)],
             .. report
                 .Induction!.Certificate.Select(file => (Path: Path.Combine(folder, file.Name), file.Text))
                 .Where(file => Paths.Contains(file.Path) && (file.Path != ScriptPath || !IsScriptCurrent(lemmas))),

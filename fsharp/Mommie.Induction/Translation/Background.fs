@@ -45,6 +45,22 @@ let wellTyped (program: Program) (declared: Type) (value: Term) : Term =
 
     check [] declared value
 
+/// Some value has the type. A role may be empty, and then nothing is a member of it, or holds one.
+let private hasValues (program: Program) (declared: Type) : Term =
+    let hasMembers (role: string) : Term = atMost (number 1L) (roleSize role)
+
+    let rec check (unfolded: string list) (current: Type) : Term =
+        match current with
+        | TRole role -> hasMembers role
+        | TPrincipal -> disj (List.map hasMembers (rootRoles program))
+        | TRecord name when not (List.contains name unfolded) ->
+            conj [ for field in fieldsOf program name -> check (name :: unfolded) field.Type ]
+        | TPart(record, names) -> conj [ for field in partFields program record names -> check unfolded field.Type ]
+        | TTuple items -> conj (List.map (check unfolded) items)
+        | _ -> yes
+
+    check [] declared
+
 let private roleFacts (program: Program) (role: string) (principal: Term) : Term =
     match ancestry program role with
     | _ :: parent :: _ -> hasRole parent principal
@@ -122,8 +138,12 @@ let private applicationFacts (program: Program) (symbol: Symbol) (term: Term) : 
 
     match symbol.Meaning, List.ofArray term.Arguments with
     | Meaning.Constant _, _ -> typedResult ()
+    // The fact is asserted of calls that no run makes too, so it must not say that a result exists.
     | Meaning.Pure _, arguments ->
-        implies (conj (List.map2 (wellTyped program) symbol.Types[.. arguments.Length - 1] arguments)) (typedResult ())
+        let typedArguments =
+            List.map2 (wellTyped program) symbol.Types[.. arguments.Length - 1] arguments
+
+        implies (conj (hasValues program (List.last symbol.Types) :: typedArguments)) (typedResult ())
     | Meaning.Variable(role, name), arguments when not (isSetVariable program role name) ->
         implies (isDefinedAt program (role, name) arguments) (typedResult ())
     | Meaning.ResultOf name, [ history ] -> restoration program name history term

@@ -256,24 +256,28 @@ and private quantified (env: Env) (e: Expr) : Value =
         requireFunctional env e.Span "two values for one key" range.Vars range.Condition k value
         graph range.Vars range.Condition k value
     | Known pattern ->
-        let range = matched Patterns.Source.Available pattern (over [])
+        let range = fst (matched Patterns.Source.Available pattern (over []))
         Scalar(conj [ arbitrary env Sort.Bool; exists range.Vars range.Condition ])
     | Published pattern ->
-        let range = over [ FromPublished pattern ]
+        let range = fst (matched Patterns.Source.Published pattern (over []))
         Scalar(exists range.Vars range.Condition)
     | _ -> invalidArg (nameof e) "the expression binds no names"
 
-and matched (source: Patterns.Source) (pattern: Pattern) (range: Range) : Range =
+/// The matches, and the condition under which they are finitely many.
+and matched (source: Patterns.Source) (pattern: Pattern) (range: Range) : Range * Term =
     let m = Patterns.declare range.Inner.Program pattern
 
     let named =
         narrow (Patterns.variablesOf m) yes (Patterns.localsOf range.Inner.Program m) range
 
     let conditions = Patterns.conditions translate named.Inner source false m
-    narrow [] (conj [ conditions.Statements; conditions.Equalities ]) [] named
+    narrow [] (conj [ conditions.Statements; conditions.Equalities ]) [] named, conditions.IsFinite
 
 /// A node holds any subset of what is available, chosen afresh for each KNOWN.
 and rangeOf (env: Env) (qualifiers: Qualifier list) : Range =
+    // A set must be finite even where it is undefined, since MIN and MAX are specified wherever they occur.
+    let finite (matches: Range, isFinite: Term) : Range = narrow [] isFinite [] matches
+
     let qualify (range: Range) (qualifier: Qualifier) : Range =
         match qualifier with
         | Generate generator ->
@@ -281,9 +285,9 @@ and rangeOf (env: Env) (qualifiers: Qualifier list) : Range =
             let vars, item = unpacked range.Inner generator.Binder.Name members.Parameter.Sort
             narrow vars (members.At item) [ (generator.Binder.Name, Scalar item) ] range
         | Condition condition -> narrow [] (formula range.Inner condition) [] range
-        | FromPublished pattern -> matched Patterns.Source.Published pattern range
+        | FromPublished pattern -> finite (matched Patterns.Source.Published pattern range)
         | FromKnown pattern ->
-            let available = matched Patterns.Source.Available pattern range
+            let available = finite (matched Patterns.Source.Available pattern range)
             narrow [] (arbitrary available.Inner Sort.Bool) [] available
 
     List.fold

@@ -42,6 +42,8 @@ type Conditions =
         Statements: Term
         /// follows from the other two, and mentions neither the set of issuers nor the maps
         Summary: Term
+        /// the size of its quorum is at least 1; otherwise every record matches
+        IsFinite: Term
     }
 
 let private isUnivalent (field: FieldConstraint) : bool = field.IsEquals || field.IsUnivalent
@@ -347,19 +349,20 @@ let conditions
 
     let typed = typedFields env.Program m (fieldsWhere isUnivalent m)
 
-    let statements, summary =
+    let statements, summary, isFinite =
         match m.Pattern.Issuer with
         | IssuerSlot.AtLeast(_, _, count)
         | ExactlyMany(_, _, count) ->
             let size = quorumSize translate env count
             let summary = counted { m with Quorum = None } members statement size
             recordQuorum env m required summary
-            counted m members (conj (filtered @ single)) size, summary
-        | AllOf _ -> yes, yes
-        | _ -> conj (members :: filtered), conj [ members; statement ]
+            counted m members (conj (filtered @ single)) size, summary, atMost (number 1L) size
+        | AllOf _ -> yes, yes, yes
+        | _ -> conj (members :: filtered), conj [ members; statement ], yes
 
     {
         Equalities = conj (List.map snd equalities @ shared)
         Statements = conj [ statements; typed ]
         Summary = summary
+        IsFinite = isFinite
     }

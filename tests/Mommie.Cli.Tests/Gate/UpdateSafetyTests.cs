@@ -47,6 +47,36 @@ public sealed class UpdateSafetyTests : IDisposable
         Assert.True(File.Exists(own) && File.Exists(program));
     }
 
+    [Theory]
+    [InlineData("specs/kv/Reports.tla", "specs/kv/Refined.tla")]
+    [InlineData("proofs/kv/Reports/lan.smt2", "proofs/kv/Reports/edited.smt2")]
+    public void A_copy_of_a_generated_file_is_kept(string original, string copy)
+    {
+        Update();
+        File.Copy(scratch.PathOf(original), scratch.PathOf(copy));
+        Assert.Equal(ExitCode.Refuted, Gate("--update").Code);
+        Assert.True(File.Exists(scratch.PathOf(copy)));
+    }
+
+    [Fact]
+    public void An_entry_with_a_path_is_not_dropped()
+    {
+        Prove();
+        EditManifest(manifest => manifest["programs"]![0]!["file"] = "./Reports.mommie");
+        var before = Contents();
+        Assert.Equal(ExitCode.Refuted, Gate("--update").Code);
+        Assert.Equal(before, Contents());
+    }
+
+    [Fact]
+    public void Inferred_lemmas_do_not_replace_a_proof_file()
+    {
+        var own = scratch.Write("out/Reports/Reports.proof", "// mine");
+        Assert.Equal(ExitCode.Ok, Tool.Run("prove", program, "--proofs", scratch.PathOf("out")).Code);
+        Assert.Equal("// mine", File.ReadAllText(own));
+        Assert.True(File.Exists($"{own}.new"));
+    }
+
     [Fact]
     public void Nothing_is_deleted_through_a_symbolic_link()
     {

@@ -136,7 +136,13 @@ internal static class ProveCommand
     internal static void WriteProofs(Session session, IRenderer renderer, string root, VerifyReport report)
     {
         foreach (var file in report.Induction?.Certificate ?? [])
-            TraceOutput.Write(session, renderer, Path.Combine(root, report.ProgramName, file.Name), file.Text);
+        {
+            var path = Path.Combine(root, report.ProgramName, file.Name);
+            // The inferred lemmas are a proof file for the user to edit, so one that is there stays.
+            if (Path.GetExtension(path) == ".proof" && File.Exists(path) && File.ReadAllText(path) != file.Text)
+                path += ".new";
+            TraceOutput.Write(session, renderer, path, file.Text);
+        }
     }
 
     private static void Remember(
