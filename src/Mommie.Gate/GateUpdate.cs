@@ -31,7 +31,7 @@ internal sealed class GateUpdate(GateRun run)
             {
                 var proofs = one.Value?.Proofs is { Length: > 0 } kept ? kept : proofFolders.Choose(one.Key);
                 var manifest = new Manifest(Path.Combine(one.Key, Manifest.FileName), proofs, [], Manifest.Present);
-                new ManifestUpdate(run, one.Value, manifest).Apply(programs[one.Key]);
+                new ManifestUpdate(run, AfterRenames(one.Value, programs[one.Key]), manifest).Apply(programs[one.Key]);
             }
         );
         return run.Report();
@@ -39,6 +39,28 @@ internal sealed class GateUpdate(GateRun run)
 
     private static bool HasNoProgramLeft(Manifest manifest) =>
         !manifest.Programs.Any(p => File.Exists(Path.Combine(manifest.Directory, p.File)));
+
+    // The entry of a file that is gone follows its PROGRAM, which names its first module, to a file that has none.
+    private Manifest? AfterRenames(Manifest? old, IEnumerable<string> programs)
+    {
+        var unlisted = programs
+            .Where(path => old?.Programs.All(p => p.File != Path.GetFileName(path)) == true)
+            .ToList();
+        ProgramEntry Follow(ProgramEntry entry) =>
+            !File.Exists(Path.Combine(old!.Directory, entry.File))
+            && entry.Tla is [var module, ..]
+            && unlisted.FindAll(path =>
+                Verifier.ProgramName(run.Disk.Read(path)) == Path.GetFileNameWithoutExtension(module)
+            )
+                is [var renamed]
+                ? entry with
+                {
+                    File = Path.GetFileName(renamed),
+                }
+                : entry;
+
+        return old is null ? null : old with { Programs = [.. old.Programs.Select(Follow)] };
+    }
 
     // The manifest that is replaced, if there is one.
     private Manifest? Old(string path)

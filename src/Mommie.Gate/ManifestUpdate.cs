@@ -104,7 +104,12 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
         var files = proofs.Update();
         foreach (var (file, text) in files ?? [])
             generated[file] = text;
-        accounted.UnionWith(files?.Select(file => file.Path) ?? []);
+
+        // If either file of a proof is the gate's, the other is a damaged one of its own. It also rewrites the record beside a proof file.
+        var isStored = proofs.Paths.Any(path => Ownership.IsGenerated(run.Disk, path));
+        accounted.UnionWith(
+            (files ?? []).Select(file => file.Path).Where(path => isStored || !proofs.Paths.Contains(path))
+        );
         run.Record(proofs);
         return files is not null;
     }
@@ -156,7 +161,9 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
 
         var foreign = generated
             .Keys.Where(file =>
-                File.Exists(file) && !accounted.Contains(file) && !Ownership.IsGenerated(run.Disk, file)
+                File.Exists(file)
+                && !accounted.Contains(file)
+                && !Ownership.IsVersionOf(run.Disk, file, generated[file])
             )
             .ToList();
         foreach (var file in foreign)

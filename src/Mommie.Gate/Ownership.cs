@@ -26,6 +26,12 @@ internal static partial class Ownership
         }
     }
 
+    /// <summary>Whether the file is generated, and no copy of a module or configuration that was generated from something else.</summary>
+    internal static bool IsVersionOf(Files disk, string path, string generated) =>
+        IsGenerated(disk, path)
+        && TlaHeader().Match(disk.Read(path).Text) is var own
+        && (!own.Success || own.Value == TlaHeader().Match(generated).Value);
+
     /// <summary>Whether the path leads through a symbolic link below <paramref name="root"/>, and so out of the gate's directory.</summary>
     internal static bool IsBehindLink(string root, string path)
     {

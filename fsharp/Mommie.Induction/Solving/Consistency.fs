@@ -19,20 +19,24 @@ let private mostMembers: int64 = 6L
 let private isNonlinear (meaning: Meaning) : bool =
     meaning.IsProduct || meaning.IsQuotient || meaning.IsRemainder
 
-/// The translation has left out a part of it, such as the size of a set of integers.
-let private isApproximate (formula: Term) : bool =
+/// The solver's models do not show that it has an instance: the translation leaves out the size of a set of integers, and the counting
+/// rules are incomplete for sets of principals other than roles and faults.
+let private isApproximate (premise: Premise, formula: Term) : bool =
     symbolsOf formula |> List.exists _.Meaning.IsUnknown
+    || (premise.Text.StartsWith("ASSUME", System.StringComparison.Ordinal)
+        && subterms formula |> List.exists _.Op.IsAtLeast)
 
 /// A model of a few instances of it need not be an instance of the program.
-let private isInexact (formula: Term) : bool =
-    isApproximate formula
+let private isInexact (premise: Premise, formula: Term) : bool =
+    isApproximate (premise, formula)
     || subterms formula |> List.exists _.Op.IsExists
     || symbolsOf formula |> List.exists (_.Meaning >> isNonlinear)
 
-let private premisesWhere (condition: Term -> bool) (problem: Problem) : Premise list =
+let private premisesWhere (condition: Premise * Term -> bool) (problem: Problem) : Premise list =
     problem.System.Axioms
-    |> List.filter (_.Formula >> condition)
-    |> List.choose _.Premise
+    |> List.choose (fun axiom ->
+        axiom.Premise
+        |> Option.filter (fun premise -> condition (premise, axiom.Formula)))
 
 /// Whether the evaluator accepts the constants of a MODEL, or of a small instance as the search for runs makes them.
 let private hasEvaluatedInstance (patience: CancellationToken) (program: Program) : bool =
@@ -101,7 +105,7 @@ let private cycles (model: Relevance.Model) : Term list =
 
 /// A model of some instances of a quantifier shows nothing: an obligation may bring the terms at which it fails. This search tries every
 /// integer of each range and every value at any depth, and so ends only with constants that satisfy the quantifier.
-let private exhaustive: Question<IHypothesis> =
+let private exhaustive: Resource<IHypothesis> list =
     [
         Preferences cycles
         WholeRanges
@@ -112,7 +116,6 @@ let private exhaustive: Question<IHypothesis> =
         Extensionality
         Coincidences
     ]
-    |> question yes
 
 /// What is known of the premises, if they have not been refuted.
 type Evidence =
@@ -129,7 +132,7 @@ let check (session: Session) (patience: CancellationToken) : Result<Evidence, Ob
     let inexact = premisesWhere isInexact problem
 
     let bounded (depth: int) (doubtful: Premise list) : Result<Evidence, Obstacle> =
-        match ask session (question yes (deepeningTo depth [ Extensionality ])) with
+        match ask session (question problem.System.AssumptionsAreDefined (deepeningTo depth [ Extensionality ])) with
         | Satisfied(_, model) -> Ok { Model = model; Doubtful = doubtful }
         | Refuted _ -> Error Obstacle.Contradictory
         | TooLarge -> Error(Obstacle.SolverFailed "the solver cannot decide whether the ASSUMEs admit an instance")
@@ -141,7 +144,7 @@ let check (session: Session) (patience: CancellationToken) : Result<Evidence, Ob
 
         try
             try
-                ask session exhaustive
+                ask session (question problem.System.AssumptionsAreDefined exhaustive)
             with :? System.OperationCanceledException when not stop.IsCancellationRequested ->
                 TooLarge
         finally

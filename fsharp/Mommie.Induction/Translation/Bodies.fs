@@ -126,18 +126,17 @@ let private accumulated (env: Env) (before: Value) (write: Effect<Write>) : Valu
         either (exists vars write.Condition) (Scalar(chosenWrite env (image vars write.Condition item))) before
 
 /// UNTIL, CITING and RETIRE change nothing, but their expressions are evaluated.
-let private evaluatePattern (source: Patterns.Source) (env: Env) (pattern: Pattern) : unit =
+let private evaluatePattern (env: Env) (pattern: Pattern) : unit =
     let quiet = Log env.Log.NextUnknown
 
-    Expressions.rangeOf { env with Log = quiet } []
-    |> Expressions.matched source { pattern with Verifier = AnyVerifier }
+    Expressions.rangeOf { env with Log = quiet } [ FromKnown { pattern with Verifier = AnyVerifier } ]
     |> ignore
 
     env.Log.Obligations.AddRange quiet.Obligations
 
 let rec private evaluateCitation (env: Env) (citation: Citation) : unit =
     match citation with
-    | CitePattern pattern -> evaluatePattern Patterns.Source.Available env pattern
+    | CitePattern pattern -> evaluatePattern env pattern
     | CiteForall(generators, inner) ->
         evaluateCitation (Expressions.rangeOf env (List.map Generate generators)).Inner inner
 
@@ -152,7 +151,7 @@ let private publish (at: Position) (statement: Publish) : unit =
     let record =
         Expressions.termAt env (Sort.Record statement.RecordType) statement.Record
 
-    statement.Until |> Option.iter (evaluatePattern Patterns.Source.Future env)
+    statement.Until |> Option.iter (evaluatePattern { env with IsLater = true })
     statement.Citing |> List.iter (evaluateCitation env)
 
     let publication =
@@ -332,7 +331,7 @@ and private execute (at: Position) (statement: Statement) : Position =
         at
     // Whether a later trigger needs what it retires is a claim of its own, which only `verify` checks.
     | Retire pattern ->
-        evaluatePattern Patterns.Source.Available env pattern
+        evaluatePattern env pattern
         at
     | Annotation(GhostCode code) ->
         let after =

@@ -73,6 +73,8 @@ type Env =
         Role: string option
         /// in ghost code, whose errors are not the program's
         IsQuiet: bool
+        /// whether the expression is evaluated in later states too, as in an UNTIL
+        IsLater: bool
         /// the variables of ME, and the shared ghosts, at this point of the body
         Variables: Map<string, Value>
         /// the enclosing bound variables, outermost first; the parameters of a step are not among them
@@ -104,6 +106,7 @@ let topLevel (program: Program) (log: Log) : Env =
         Locals = Map.empty
         Role = None
         IsQuiet = false
+        IsLater = false
         Variables =
             Map
                 [

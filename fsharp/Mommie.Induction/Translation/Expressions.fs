@@ -256,19 +256,34 @@ and private quantified (env: Env) (e: Expr) : Value =
         requireFunctional env e.Span "two values for one key" range.Vars range.Condition k value
         graph range.Vars range.Condition k value
     | Known pattern ->
-        let range = fst (matched Patterns.Source.Available pattern (over []))
+        let range =
+            fst (matched Patterns.localsOf Patterns.Source.Available pattern (over []))
+
         Scalar(conj [ arbitrary env Sort.Bool; exists range.Vars range.Condition ])
     | Published pattern ->
-        let range = fst (matched Patterns.Source.Published pattern (over []))
+        let range =
+            fst (matched Patterns.localsOf Patterns.Source.Published pattern (over []))
+
         Scalar(exists range.Vars range.Condition)
     | _ -> invalidArg (nameof e) "the expression binds no names"
 
 /// The matches, and the condition under which they are finitely many.
-and matched (source: Patterns.Source) (pattern: Pattern) (range: Range) : Range * Term =
+and private matched
+    (localsOf: Program -> Patterns.Match -> (string * Value) list)
+    (asked: Patterns.Source)
+    (pattern: Pattern)
+    (range: Range)
+    : Range * Term =
+    let source =
+        if range.Inner.IsLater && asked.IsAvailable then
+            Patterns.Source.Future
+        else
+            asked
+
     let m = Patterns.declare range.Inner.Program pattern
 
     let named =
-        narrow (Patterns.variablesOf m) yes (Patterns.localsOf range.Inner.Program m) range
+        narrow (Patterns.variablesOf m) yes (localsOf range.Inner.Program m) range
 
     let conditions = Patterns.conditions translate named.Inner source false m
     narrow [] (conj [ conditions.Statements; conditions.Equalities ]) [] named, conditions.IsFinite
@@ -285,9 +300,11 @@ and rangeOf (env: Env) (qualifiers: Qualifier list) : Range =
             let vars, item = unpacked range.Inner generator.Binder.Name members.Parameter.Sort
             narrow vars (members.At item) [ (generator.Binder.Name, Scalar item) ] range
         | Condition condition -> narrow [] (formula range.Inner condition) [] range
-        | FromPublished pattern -> finite (matched Patterns.Source.Published pattern range)
+        | FromPublished pattern -> finite (matched Patterns.boundedLocalsOf Patterns.Source.Published pattern range)
         | FromKnown pattern ->
-            let available = finite (matched Patterns.Source.Available pattern range)
+            let available =
+                finite (matched Patterns.boundedLocalsOf Patterns.Source.Available pattern range)
+
             narrow [] (arbitrary available.Inner Sort.Bool) [] available
 
     List.fold

@@ -104,8 +104,8 @@ let private assemble (program: Program) (sort: Sort) (fields: Var list) : Term =
 let private issuersOf (quorum: Var) : Lambda =
     lambda "i" Sort.Principal (contains (variable quorum))
 
-/// The names that the pattern binds.
-let localsOf (program: Program) (m: Match) : (string * Value) list =
+/// The names that the pattern binds. `valueAt` gives a map's value for an issuer, from the quorum and the stored map.
+let private namesOf (valueAt: Term -> Term -> Term -> Term) (program: Program) (m: Match) : (string * Value) list =
     [
         match m.Pattern.Issuer with
         | OneOf(binder, _) -> binder.Name, Scalar(variable m.Issuer)
@@ -119,8 +119,18 @@ let localsOf (program: Program) (m: Match) : (string * Value) list =
                 binder.Name, Members(issuersOf quorum)
 
             for map in Map.values m.Maps do
-                map.Name, Entries(issuersOf quorum, lambda "i" Sort.Principal (lookup (variable map)))
+                map.Name,
+                Entries(issuersOf quorum, lambda "i" Sort.Principal (valueAt (variable quorum) (variable map)))
     ]
+
+/// The names that the pattern binds.
+let localsOf: Program -> Match -> (string * Value) list = namesOf (fun _ -> lookup)
+
+/// The same for a comprehension. Outside the quorum a map may hold anything, and a set of such values would be infinite.
+let boundedLocalsOf: Program -> Match -> (string * Value) list =
+    namesOf (fun quorum map issuer ->
+        let value = lookup map issuer
+        ite (contains quorum issuer) value (undefined value.Sort))
 
 /// The part of the issuer slot that does not count: who may be an issuer, and the type of those.
 let private issuerSet (translate: Env -> Expr -> Value) (env: Env) (m: Match) : Term * Type =
@@ -231,7 +241,17 @@ let private quorumSize (translate: Env -> Expr -> Value) (env: Env) (size: Expr)
     let isPositive = atMost (number 1L) term
 
     let isConstant =
-        term.Free.IsEmpty && not term.ReadsState && not (symbolsOf term).IsEmpty
+        let variesByRun (meaning: Meaning) : bool =
+            meaning.IsByzantine || meaning.IsMayCrash || meaning.IsPure || meaning.IsUnknown
+
+        let symbols = symbolsOf term
+
+        term.Free.IsEmpty
+        && not (
+            term.ReadsState
+            || symbols.IsEmpty
+            || symbols |> List.exists (_.Meaning >> variesByRun)
+        )
 
     let excuse = if isConstant then quorumSizesArePositive else no
     require env size.Span "a quorum size below 1" (disj [ isPositive; excuse ])
@@ -293,6 +313,17 @@ let private recordQuorum (env: Env) (m: Match) (required: Value option list) (su
             Formula = substitute bindings summary
         }
 
+/// If a slot depends on the statement, the checker evaluates WHERE on those of every issuer before it tests the slot.
+let private hasLateSlot (pattern: Pattern) : bool =
+    let isOwn (e: Expr) : bool =
+        match e.Node with
+        | Issuer -> true
+        | Local name -> pattern.Binder |> Option.exists (fun binder -> binder.Name = name)
+        | _ -> false
+
+    Walk.issuerExprs pattern.Issuer @ Walk.auditorExprs pattern.Auditor
+    |> List.exists (Walk.exists isOwn)
+
 /// `env` binds the pattern's names. With `filtersLate`, the checker tests the equalities after the pattern's WHERE.
 let conditions
     (translate: Env -> Expr -> Value)
@@ -327,9 +358,12 @@ let conditions
 
     let testedFirst =
         [
-            statement
+            if hasLateSlot m.Pattern then
+                said translate (under (m.Issuer :: m.Fields) { env with IsQuiet = true }) source m TPrincipal
+            else
+                statement
             typedFields env.Program m m.Fields
-            if not (mentions m.Fields members) then
+            if not (hasLateSlot m.Pattern || mentions m.Fields members) then
                 members
             for wanted, equality in equalities do
                 if not filtersLate && not (mentions own (termOf wanted)) then

@@ -56,6 +56,8 @@ type TransitionSystem =
         Program: Program
         Axioms: Axiom list
         Initial: Step
+        /// that the ASSUMEs have no evaluation error outside their quantifiers, as in every instance
+        AssumptionsAreDefined: Term
         Steps: Step list
         Invariants: Invariant list
         /// That the proof's ghosts hold values of their types. Queries assume so of every variable, but undefined ghost code

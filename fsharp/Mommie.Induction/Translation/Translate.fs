@@ -100,6 +100,17 @@ let private axiomsOf (env: Env) : Axiom list =
             }
     ]
 
+let private assumptionsAreDefined (program: Program) (nextUnknown: unit -> int) : Term =
+    let env = topLevel program (Log nextUnknown)
+    program.Assumptions |> List.iter (Expressions.formula env >> ignore)
+
+    conj
+        [
+            for obligation in env.Log.Obligations do
+                if obligation.Variables.IsEmpty then
+                    implies obligation.Path obligation.Condition
+        ]
+
 let private ghostTypes (env: Env) : Invariant option =
     let program = env.Program
     let node = Var("n", Sort.Principal)
@@ -157,6 +168,7 @@ let systemOf (program: Program) : TransitionSystem =
             Program = program
             Axioms = axiomsOf (fresh ())
             Initial = Steps.initial (fresh ())
+            AssumptionsAreDefined = assumptionsAreDefined program nextUnknown
             Steps =
                 [
                     for node in program.Nodes do

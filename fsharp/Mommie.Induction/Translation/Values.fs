@@ -140,6 +140,8 @@ let rec coerce (target: Sort) (value: Value) : Value =
     match unfold value, sortOfValue value, target with
     | _, source, _ when source = target -> value
     | _, (Sort.Bottom | Sort.Set Sort.Bottom | Sort.Seq Sort.Bottom | Sort.Map(Sort.Bottom, _)), _ -> emptyOf target
+    // An intersection has the narrower type of its operands, so no such value is reached.
+    | _, _, Sort.Bottom -> Scalar(undefined Sort.Bottom)
     | Scalar term, Sort.Option source, Sort.Option item ->
         let some = construct (someOf item) [ inner item (select (someOf source) 0 term) ]
         Scalar(ite (equal term (construct (nilOf source) [])) (construct (nilOf item) []) some)

@@ -59,6 +59,38 @@ public sealed class UpdateSafetyTests : IDisposable
     }
 
     [Fact]
+    public void A_renamed_file_keeps_its_proofs()
+    {
+        Prove();
+        File.Move(program, scratch.PathOf("specs", "kv", "Renamed.mommie"));
+        Update();
+        Assert.Contains("INVARIANT Truthful: proved", Gate().Output);
+    }
+
+    [Fact]
+    public void A_hand_written_file_with_the_name_of_a_new_proof_is_kept()
+    {
+        Update();
+        var own = scratch.Write("proofs/kv/Reports/invariants.smt2", "; mine");
+        EditManifest(manifest => manifest["programs"]![0]!["proved"] = new JsonArray("Truthful"));
+        Assert.Equal(ExitCode.Refuted, Gate("--update").Code);
+        Assert.Equal("; mine", File.ReadAllText(own));
+    }
+
+    [Fact]
+    public void An_edited_copy_with_the_name_of_a_new_model_is_kept()
+    {
+        Update();
+        var own = scratch.Write(
+            "specs/kv/MCReports_big.cfg",
+            File.ReadAllText(scratch.PathOf("specs", "kv", "MCReports_one.cfg"))
+        );
+        File.AppendAllText(program, Programs.OneWorker.Replace("MODEL one", "MODEL big", StringComparison.Ordinal));
+        Assert.Equal(ExitCode.Refuted, Gate("--update").Code);
+        Assert.Contains("MODEL one", File.ReadAllText(own));
+    }
+
+    [Fact]
     public void An_entry_with_a_path_is_not_dropped()
     {
         Prove();

@@ -158,14 +158,27 @@ let tests: Test =
             cases "unsound" [ "EmptyRole"; "KnownElse"; "PureOfEmptyRole" ] (fun _ ->
                 named (fun name -> name.EndsWith("Wrong", StringComparison.Ordinal)))
 
-            cases "undefined" [ "ChooseSeveral"; "OrderInsideSequence"; "PickBeforeKnown" ] (fun _ _ ->
-                [ Goal.NoErrors ])
+            cases
+                "undefined"
+                [
+                    "ChooseSeveral"
+                    "OrderInsideSequence"
+                    "PickBeforeKnown"
+                    "QuorumOfPure"
+                    "WhereBeforeSlot"
+                ]
+                (fun _ _ -> [ Goal.NoErrors ])
 
             test "an UNTIL that fails on a later statement" {
                 let proved (condition: string) : Goal list =
                     Attempts.proved trueBudget [] (Support.program (untilProgram condition)) [ Goal.NoErrors ]
 
                 Expect.isEmpty (proved "VALUE(a.n) > 0") "of NIL"
+
+                Expect.isEmpty
+                    (proved "KNOWN [_, ME, NOONE] Ack b {{ WHERE b.client == ME && VALUE(b.n) > 0; }}")
+                    "in a KNOWN"
+
                 Expect.isNonEmpty (proved "a.n != NIL && VALUE(a.n) > 0") "guarded"
             }
 

@@ -70,6 +70,15 @@ let private cases: (string * string * Obstacle option) list =
         "CONST SET<Int> ports; ASSUME ports SUBSETEQ { 1, 2 }; ASSUME COUNT(ports) == 3; ASSUME COUNT(ports) <= step;",
         Some Obstacle.NoInstanceFound
 
+        "sizes that no sets have",
+        "CONST SET<Peer> A; CONST SET<Peer> B; ASSUME COUNT(A) == 3 && COUNT(B) == 3 && COUNT(A INTERSECT B) == 2;"
+        + "ASSUME COUNT(A UNION B) == 5 && COUNT(A UNION B) <= step;",
+        Some Obstacle.Contradictory
+
+        "an ASSUME that is undefined",
+        "CONST OPTION<Int> limit; ASSUME limit == NIL && VALUE(limit) > 5;",
+        Some Obstacle.Contradictory
+
         "a set of integers that fits", "CONST SET<Int> ports; ASSUME COUNT(ports) <= step;", None
 
         "nested ranges that contradict each other",
