@@ -57,9 +57,22 @@ internal static partial class ReplicationLog
     [LoggerMessage(
         98,
         LogLevel.Warning,
-        "{Node} loses data: service format 1 does not preserve {Member}. Upgrade every replica and client, then run `mommie upgrade --service-format 3`"
+        "{Node} loses data: service format {Format} does not preserve {Member}. Upgrade every replica and client, then run `mommie upgrade --service-format {Next}`"
     )]
-    public static partial void Lossy(ILogger logger, string node, string member);
+    private static partial void Lossy(ILogger logger, string node, string format, string member, int next);
+
+    public static void Lossy(ILogger logger, string node, int codecFormat, string member) =>
+        Lossy(logger, node, codecFormat == 1 ? "1" : "2 or 3", member, codecFormat == 1 ? 3 : 4);
+
+    [LoggerMessage(108, LogLevel.Information, "{Node} verifies values by reading them back, which takes time: {Cause}")]
+    public static partial void Verifying(ILogger logger, string node, string cause);
+
+    [LoggerMessage(
+        109,
+        LogLevel.Error,
+        "{Node} cannot take a snapshot of its state machine, and stores the last one with all commands since, which keep growing: {Reason}"
+    )]
+    public static partial void Journaling(ILogger logger, string node, string reason, Exception cause);
 
     [LoggerMessage(
         99,

@@ -90,7 +90,7 @@ public sealed class FormatTests
 
     private static string[] Send(ReplicatedState replica, params string[] commands)
     {
-        var kind = replica.Machine.IsLegacy ? CallKind.Command : CallKind.ExactCommand;
+        var kind = KindOfCommands(replica);
         var answers = Execute(
             replica,
             "c1",

@@ -15,6 +15,15 @@ if (args is ["values", ..])
     return;
 }
 
+if (args is ["codec", ..])
+{
+    await CodecCosts.PrintAsync(
+        slices: args.Length > 1 ? int.Parse(args[1], CultureInfo.InvariantCulture) : 9,
+        args.Contains("plain")
+    );
+    return;
+}
+
 if (args is ["mechanisms", ..])
 {
     TokenCosts.Print(count: args.Length > 1 ? int.Parse(args[1], CultureInfo.InvariantCulture) : 10_000);

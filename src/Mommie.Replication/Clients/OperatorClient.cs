@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
 using Mommie.Replication.Backups;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Replicas;
@@ -15,18 +16,28 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
     public Task UpgradeAsync(int version, CancellationToken cancellation) =>
         PingAndCallAsync(Call.Of(CallKind.Upgrade, version), cancellation);
 
-    /// <exception cref="ReconfigurationException">A replica cannot run format 3.</exception>
+    /// <exception cref="ReconfigurationException">A replica cannot run format 3, or the service has not reached it before format 4.</exception>
     public async Task RaiseFormatAsync(int format, bool isForced, CancellationToken cancellation)
     {
         await PingAsync(cancellation).ConfigureAwait(false);
-        if (Connection.Sessions is null)
+        var step = (format, Connection.Sessions) switch
         {
-            await (
-                format == ServiceHeader.SessionFormat
-                    ? Adoption.RunAsync(Connection, ServiceDirectory.Read(options.Keys), isForced, cancellation)
-                    : Connection.CallAsync(Call.Of(CallKind.RaiseFormat, format), cancellation)
-            ).ConfigureAwait(false);
-        }
+            (CodecContext.LatestFormat, null) => throw new ReconfigurationException(
+                "the service has no sessions yet: run `mommie upgrade --service-format 3` first"
+            ),
+            (ServiceHeader.SessionFormat, null) => Adoption.RunAsync(
+                Connection,
+                ServiceDirectory.Read(options.Keys),
+                isForced,
+                cancellation
+            ),
+            (CodecContext.LatestFormat, _) or (_, null) => Connection.CallAsync(
+                Call.Of(CallKind.RaiseFormat, format),
+                cancellation
+            ),
+            _ => Task.CompletedTask,
+        };
+        await step.ConfigureAwait(false);
     }
 
     /// <exception cref="TimeoutException">The service does not answer.</exception>

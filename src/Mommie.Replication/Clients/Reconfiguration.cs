@@ -110,7 +110,10 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
         var plan = next.Plan with
         {
             Epoch = "",
-            ServiceFormat = ServiceHeader.SessionFormat,
+            ServiceFormat = Math.Max(
+                ServiceHeader.SessionFormat,
+                await connection.AskFormatAsync(cancellation).ConfigureAwait(false)
+            ),
             Backup = null,
             Revision = null,
         };

@@ -3,6 +3,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Mommie.Replication.Clients;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Codecs.Shapes;
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Nodes;
@@ -20,8 +21,11 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     private readonly ICodec<TCommand> commands;
     private readonly ICodec<TResult> results;
 
-    // The format that the service is known to have reached.
+    private readonly Action<int, string> warn;
+
+    // The format that the service is believed to have, and whether an answer has shown that it has format 4.
     private volatile CodecContext format;
+    private volatile bool isConfirmed;
 
     /// <summary>Reads a credential, and connects in the background.</summary>
     /// <param name="options">The keys, and which clients this process uses.</param>
@@ -29,6 +33,8 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     /// <param name="commandCodec">Encodes commands; JSON by default.</param>
     /// <param name="resultCodec">Decodes results; JSON by default.</param>
     /// <exception cref="SettingException">A directory is missing or damaged. Before service format 3, also if another process uses it.</exception>
+    [RequiresUnreferencedCode(ReflectionSupport.Requirement)]
+    [RequiresDynamicCode(ReflectionSupport.Requirement)]
     public ReplicatedClient(
         ReplicationOptions options,
         ILogger? logger = null,
@@ -37,13 +43,17 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     )
     {
         ArgumentNullException.ThrowIfNull(options);
+
+        // In this context the default codec inspects its type at once, and so fails now if the application was trimmed.
+        using var scope = new CodecContext(CodecContext.LatestFormat) { Verified = _ => { } }.Enter();
         (commands, results) = (
             JsonCodec<TCommand>.For(Usage.Command, commandCodec),
             resultCodec ?? Codec.Json<TResult>()
         );
         var log = logger ?? NullLogger.Instance;
         Connection = ServiceConnection.OfCaller(options, log);
-        format = new(Connection.CodecFormat, member => ReplicationLog.Lossy(log, Clients[0], member));
+        warn = (old, member) => ReplicationLog.Lossy(log, Clients[0], old, member);
+        format = ContextOf(Connection.CodecFormat);
     }
 
     /// <summary>The name of the credential with which this process calls; before service format 3, its clients.</summary>
@@ -88,38 +98,74 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     {
         while (true)
         {
-            var context = format;
+            var (context, wasConfirmed) = (format, isConfirmed);
             if (!TryEncode(command, context, out var call, out var refusal))
             {
-                var isRaised =
-                    context.IsLegacy
-                    && TryEncode(command, CodecContext.Latest, out _, out _)
-                    && await HasLatestFormatAsync(cancellation).ConfigureAwait(false);
-                format = isRaised ? CodecContext.Latest : throw refusal;
+                format = await OtherFormatAsync(command, context, cancellation).ConfigureAwait(false) ?? throw refusal;
                 continue;
             }
 
             var answer = await (
                 isQuery ? Connection.QueryAsync(call, cancellation) : Connection.SendAsync(call, cancellation)
             ).ConfigureAwait(false);
-            if (isQuery && answer.Status == AnswerStatus.Outdated)
+            if (answer.Status == AnswerStatus.Outdated && (isQuery || context.IsLegacy))
             {
-                isQuery = false;
-                continue;
+                (format, isQuery) = (isQuery ? format : ContextOf(CodecContext.LatestFormat), false);
             }
-
-            if (answer.Status != AnswerStatus.Outdated || !context.IsLegacy)
+            else if (
+                context.IsFormat4
+                && !wasConfirmed
+                && await LacksFormat4Async(answer, isQuery, cancellation).ConfigureAwait(false)
+            )
+            {
+                format = ContextOf(CodecContext.ExactFormat);
+            }
+            else
             {
                 return Decode(answer.PayloadOrThrow(), context);
             }
-
-            format = CodecContext.Latest;
         }
     }
 
-    private async Task<bool> HasLatestFormatAsync(CancellationToken cancellation) =>
-        (await Connection.SendAsync(Call.Of(CallKind.AskFormat), cancellation).ConfigureAwait(false)).Status
-        == AnswerStatus.Ok;
+    private CodecContext ContextOf(int number) => new(number, member => warn(number, member));
+
+    // An older service rejects the kind of a command without executing it. It reads a query as format 2, which may fail.
+    private async Task<bool> LacksFormat4Async(Answer answer, bool isQuery, CancellationToken cancellation)
+    {
+        if (isQuery ? answer.Status != AnswerStatus.Rejected : answer.RejectsKind)
+        {
+            return !isQuery;
+        }
+
+        isConfirmed |= isQuery
+            ? await Connection.AskFormatAsync(cancellation).ConfigureAwait(false) == CodecContext.LatestFormat
+            : answer.Status == AnswerStatus.Ok;
+        return isQuery && !isConfirmed;
+    }
+
+    // The service's real format, if the command is refused only because this client is wrong about that.
+    private async Task<CodecContext?> OtherFormatAsync(
+        TCommand command,
+        CodecContext refusing,
+        CancellationToken cancellation
+    )
+    {
+        CodecContext[] others = [CodecContext.Exact, CodecContext.Latest];
+        if (
+            isConfirmed
+            || !Array.Exists(
+                others,
+                other => other.Format != refusing.Format && TryEncode(command, other, out _, out _)
+            )
+        )
+        {
+            return null;
+        }
+
+        var actual = await Connection.AskFormatAsync(cancellation).ConfigureAwait(false);
+        isConfirmed |= actual == refusing.Format && refusing.IsFormat4;
+        return actual == refusing.Format ? null : ContextOf(actual);
+    }
 
     private bool TryEncode(
         TCommand command,
@@ -132,7 +178,12 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
         {
             using var scope = context.Enter();
             (call, refusal) = (
-                new(context.IsLegacy ? CallKind.Command : CallKind.ExactCommand, commands.Encode(command)),
+                new(
+                    context.IsLegacy ? CallKind.Command
+                        : context.IsFormat4 ? CallKind.VerifiedCommand
+                        : CallKind.ExactCommand,
+                    commands.Encode(command)
+                ),
                 null
             );
         }

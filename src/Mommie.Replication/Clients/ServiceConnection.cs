@@ -72,7 +72,7 @@ internal sealed class ServiceConnection : IAsyncDisposable
     /// <summary>Null before format 3.</summary>
     public SessionClient? Sessions => sessions;
 
-    /// <summary>The format in which the service is known to encode commands.</summary>
+    /// <summary>The format in which to send commands first. A service with sessions may still lack it.</summary>
     public int CodecFormat => sessions is null ? keys!.CodecFormat : CodecContext.LatestFormat;
 
     public int ReplicaCount => sessions?.Chain.Head.Members.Count ?? keys!.Replicas.Count;
@@ -96,6 +96,14 @@ internal sealed class ServiceConnection : IAsyncDisposable
     /// <summary>Has a call executed, and returns the payload of its answer.</summary>
     public async Task<ReadOnlyMemory<byte>> CallAsync(Call call, CancellationToken cancellation) =>
         (await SendAsync(call, cancellation).ConfigureAwait(false)).PayloadOrThrow();
+
+    /// <summary>Asks in which format the service encodes commands.</summary>
+    public async Task<int> AskFormatAsync(CancellationToken cancellation) =>
+        await SendAsync(Call.Of(CallKind.AskFormat), cancellation).ConfigureAwait(false) switch
+        {
+            { Status: AnswerStatus.Rejected } => CodecContext.LegacyFormat,
+            var answer => answer.PayloadOrThrow().IsEmpty ? CodecContext.ExactFormat : CodecContext.LatestFormat,
+        };
 
     /// <summary>Has a call executed, and returns its answer.</summary>
     public Task<Answer> SendAsync(Call call, CancellationToken cancellation)

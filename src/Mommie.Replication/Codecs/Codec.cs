@@ -1,5 +1,7 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Codecs.Shapes;
 
 namespace Mommie.Replication;
 
@@ -18,6 +20,8 @@ public static class Codec
     /// </summary>
     /// <typeparam name="T">The type.</typeparam>
     /// <returns>The codec.</returns>
+    [RequiresUnreferencedCode(ReflectionSupport.Requirement)]
+    [RequiresDynamicCode(ReflectionSupport.Requirement)]
     public static ICodec<T> Json<T>() => new JsonCodec<T>(Usage.General);
 
     private sealed class Utf8Codec : ICodec<string>

@@ -9,8 +9,11 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
     /// <summary>System.Text.Json's default contract, which omits whatever is not public and settable.</summary>
     public const int LegacyFormat = 1;
 
-    /// <summary>The format of new services, which preserves every field.</summary>
-    public const int LatestFormat = 2;
+    /// <summary>Stores every field, and guesses which objects are immutable. Service format 3 uses it too.</summary>
+    public const int ExactFormat = 2;
+
+    /// <summary>The format of new services, in which a value is plain or verified.</summary>
+    public const int LatestFormat = 4;
 
     [ThreadStatic]
     private static CodecContext? current;
@@ -18,7 +21,16 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
     /// <summary>The context outside any service.</summary>
     public static CodecContext Latest { get; } = new(LatestFormat);
 
-    /// <summary>Format 1 for a client of a format 2 service, whose replicas must agree in any time zone.</summary>
+    /// <summary>Format 2 for a client that does not know a later one, or whose service does not.</summary>
+    public static CodecContext Exact { get; } = new(ExactFormat);
+
+    /// <summary>For decoding a command in a service of format 4.</summary>
+    public static CodecContext Input { get; } = new(LatestFormat) { IsInput = true };
+
+    /// <summary>The same for the command of a client that writes format 2.</summary>
+    public static CodecContext ExactInput { get; } = new(ExactFormat) { IsInput = true };
+
+    /// <summary>Format 1 for a client of a later service, whose replicas must agree in any time zone.</summary>
     public static CodecContext OfOldClient { get; } = new(LegacyFormat) { Legacy = LegacyJson.Portable };
 
     /// <summary>Null unless a replica, a client or a dictionary has entered one.</summary>
@@ -28,23 +40,44 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
 
     public bool IsLegacy => format == LegacyFormat;
 
+    public bool IsFormat4 => format == LatestFormat;
+
+    /// <summary>Whether the bytes to decode come from a caller, even if the application's own codec passes them on.</summary>
+    public bool IsInput { get; private init; }
+
+    /// <summary>Whether it only applies to one call's command or result.</summary>
+    public bool IsForCall => IsInput || this == Exact || this == OfOldClient;
+
     /// <summary>The serializer for the legacy format.</summary>
     public LegacyJson Legacy { get; private init; } = LegacyJson.Format1;
 
-    /// <summary>Takes the description of a value that the legacy format does not preserve.</summary>
+    /// <summary>Takes the description of a value that an old format does not preserve.</summary>
     public Action<string>? Warn => warn;
 
-    /// <summary>Whether a snapshot is being read, so that an unknown member means lost data.</summary>
-    public bool IsRestoring { get; init; }
+    /// <summary>Takes the description of a member that is not plain, perhaps many times.</summary>
+    public Action<string>? Verified { get; init; }
 
-    /// <summary>Whether the bytes to decode still have the legacy format.</summary>
-    public bool IsMigrating { get; init; }
+    /// <summary>Whether a snapshot is being read, so that an unknown member means lost data.</summary>
+    public bool IsRestoring { get; private init; }
+
+    /// <summary>The format that the bytes to decode still have; null if it is the present one.</summary>
+    public int? OldFormat { get; private init; }
+
+    public bool IsMigrating => OldFormat is not null;
 
     /// <summary>Counts the values that were decoded while migrating.</summary>
     public int Migrated { get; set; }
 
     /// <summary>This context once the restore or migration is over.</summary>
-    public CodecContext Settled => IsRestoring || IsMigrating ? new(format, warn) : this;
+    public CodecContext Settled => IsRestoring || IsMigrating ? new(format, warn) { Verified = Verified } : this;
+
+    /// <summary>The format of the pages of a service in a format.</summary>
+    public static int FormatOf(int serviceFormat) =>
+        serviceFormat >= LatestFormat ? LatestFormat : Math.Min(serviceFormat, ExactFormat);
+
+    public CodecContext Restoring() => new(format, warn) { Verified = Verified, IsRestoring = true };
+
+    public CodecContext MigratingFrom(int old) => new(format) { Verified = Verified, OldFormat = old };
 
     public Scope Enter()
     {

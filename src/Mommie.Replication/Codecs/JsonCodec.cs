@@ -1,56 +1,141 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using Mommie.Replication.Codecs.Shapes;
 
 namespace Mommie.Replication.Codecs;
 
 /// <summary>The default codec, in the format of the current <see cref="CodecContext"/>.</summary>
-internal sealed class JsonCodec<T>(Usage usage) : ICodec<T>
+internal sealed class JsonCodec<T> : ICodec<T>
 {
     // Leading whitespace marks a document that is in the other format than its service.
     private const byte LegacyMark = (byte)' ';
     private const byte ExactMark = (byte)'\n';
 
-    // In format 1, the first values are compared with their copies, and then one in so many.
+    // In an old format, the first values are compared with their copies, and then one in so many.
     private const int FirstSamples = 16;
     private const int SamplePeriod = 1024;
 
+    private static Shape<T>? exactShape;
+
+    private readonly Usage usage;
     private long encoded;
     private bool hasWarned;
 
-    /// <summary>Whether some values of this type are refused.</summary>
-    public static bool MayRefuse => !Shape.Of<T>().IsTotal;
+    /// <exception cref="PlatformNotSupportedException">A replica or client makes it, and the application was trimmed or cannot emit code.</exception>
+    public JsonCodec(Usage usage)
+    {
+        this.usage = usage;
+        if (CodecContext.Current is { IsFormat4: true, Verified: { } note } && Cost(usage) is { } cost)
+        {
+            note(cost);
+        }
+    }
+
+    /// <summary>Whether format 2 refuses some values of this type.</summary>
+    public static bool MayRefuse => !ExactShape.IsTotal;
+
+    private static Shape<T> ExactShape => exactShape ??= ShapeSet.Format2.Of<T>();
+
+    private static ConcurrentDictionary<Usage, string?> Costs { get; } = new();
 
     /// <summary>The codec for one use: the application's own, or else this one.</summary>
     public static ICodec<T> For(Usage usage, ICodec<T>? given) =>
         given is null or JsonCodec<T> ? new JsonCodec<T>(usage) : given;
 
-    public byte[] Encode(T value) =>
-        CodecContext.Current is { IsLegacy: true } legacy ? EncodeLegacy(value, legacy) : EncodeExact(value);
-
-    public T Decode(ReadOnlySpan<byte> bytes)
+    public byte[] Encode(T value)
     {
         var context = CodecContext.Current ?? CodecContext.Latest;
-        if (!(context.IsLegacy || context.IsMigrating))
+        if (context.IsFormat4)
         {
-            return DecodeExact(bytes, context.IsRestoring && usage == Usage.General ? Usage.Value : usage);
+            return VerifyingJson<T>.Encode(value, usage);
         }
 
-        context.Migrated += context.IsMigrating ? 1 : 0;
-        return usage == Usage.State && bytes is [ExactMark, ..] ? DecodeExact(bytes[1..], usage)
-            : context.IsMigrating ? Migrate(bytes)
-            : context.Legacy.Decode<T>(bytes);
+        var bytes =
+            !context.IsLegacy ? EncodeExact(value)
+            : usage == Usage.State ? EncodeLegacyState(value)
+            : context.Legacy.Encode(value);
+        WarnOfLoss(value, bytes, context);
+        return bytes;
     }
 
-    /// <summary>Throws what <see cref="Encode"/> would, and visits only the parts that can be refused.</summary>
+    public T Decode(ReadOnlySpan<byte> bytes) => Decode(bytes, null);
+
+    public T Decode(ReadOnlySpan<byte> bytes, HeldObjects? held)
+    {
+        var context = CodecContext.Current ?? CodecContext.Latest;
+        context.Migrated += context.IsMigrating ? 1 : 0;
+        if (context.IsLegacy || context.OldFormat == CodecContext.LegacyFormat)
+        {
+            return usage == Usage.State && bytes is [ExactMark, ..] ? DecodeExact(bytes[1..], usage)
+                : context.IsMigrating ? Migrate(bytes)
+                : context.Legacy.Decode<T>(bytes);
+        }
+
+        var use =
+            usage != Usage.General ? usage
+            : context.IsInput ? Usage.Command
+            : context.IsRestoring || context.IsMigrating ? Usage.Value
+            : usage;
+        return context.IsMigrating ? MigrateExact(bytes, use)
+            : context.IsFormat4 ? DecodeLatest(bytes, use, held)
+            : DecodeExact(bytes, use, context.IsInput);
+    }
+
+    /// <summary>Throws what <see cref="Encode"/> would in format 2, and visits only the parts that can be refused.</summary>
     public void Check(T value)
     {
         try
         {
-            ValueWriter.Check(value, usage);
+            ValueWriter.Check(ExactShape, value, new(ShapeSet.Format2, usage));
         }
         catch (UnsupportedValueException)
         {
             EncodeExact(value);
+        }
+    }
+
+    private static string? Cost(Usage usage) =>
+        Costs.GetOrAdd(usage, static use => Verification.CostOf(VerifyingJson<T>.Shape, use));
+
+    // Applications also decode what they stored themselves with an earlier release.
+    private static T DecodeLatest(ReadOnlySpan<byte> bytes, Usage usage, HeldObjects? held)
+    {
+        try
+        {
+            return bytes is [LegacyMark, ..] && usage != Usage.Command
+                ? DecodeExact(bytes, usage)
+                : VerifyingJson<T>.Decode(bytes, usage, held);
+        }
+        catch (Exception e) when (usage != Usage.Command && e is JsonException or UnsupportedValueException)
+        {
+            if (usage != Usage.Command && !HasLatestMarks(bytes) && TryDecodeExact(bytes, usage, out var value))
+            {
+                return value;
+            }
+
+            throw;
+        }
+    }
+
+    // Format 2 would skip these as unknown members, and return an empty object.
+    private static bool HasLatestMarks(ReadOnlySpan<byte> bytes) =>
+        bytes.IndexOf("\"$held\""u8) >= 0 || bytes.IndexOf("\"$like\""u8) >= 0;
+
+    // Format 2 has written some values that only format 4 can read, such as a Collection that overrides InsertItem.
+    private static T MigrateExact(ReadOnlySpan<byte> bytes, Usage usage) =>
+        TryDecodeExact(bytes, usage, out var value) ? value : VerifyingJson<T>.Decode(bytes, usage);
+
+    private static bool TryDecodeExact(ReadOnlySpan<byte> bytes, Usage usage, out T value)
+    {
+        try
+        {
+            value = DecodeExact(bytes, usage);
+            return true;
+        }
+        catch (Exception e) when (!LocalFaults.Includes(e))
+        {
+            value = default!;
+            return false;
         }
     }
 
@@ -62,7 +147,11 @@ internal sealed class JsonCodec<T>(Usage usage) : ICodec<T>
             return value;
         }
 
-        return Reproduces(text => ValueReader.Read<T>(text, Usage.General), bytes, out value)
+        return Reproduces(
+            text => ValueReader.Read(ExactShape, text, new(ShapeSet.Format2, Usage.General)),
+            bytes,
+            out value
+        )
             ? value
             : LegacyJson.Format1.Decode<T>(bytes);
     }
@@ -81,7 +170,7 @@ internal sealed class JsonCodec<T>(Usage usage) : ICodec<T>
         }
     }
 
-    private static T DecodeExact(ReadOnlySpan<byte> bytes, Usage usage)
+    private static T DecodeExact(ReadOnlySpan<byte> bytes, Usage usage, bool isGuarded = false)
     {
         if (bytes is [LegacyMark, ..])
         {
@@ -90,7 +179,7 @@ internal sealed class JsonCodec<T>(Usage usage) : ICodec<T>
 
         try
         {
-            return ValueReader.Read<T>(bytes, usage);
+            return ValueReader.Read(ExactShape, bytes, new(ShapeSet.Format2, usage) { IsGuarded = isGuarded });
         }
         catch (Exception e) when (usage != Usage.Command && e is JsonException or UnsupportedValueException)
         {
@@ -113,7 +202,14 @@ internal sealed class JsonCodec<T>(Usage usage) : ICodec<T>
     {
         try
         {
-            return ValueWriter.Write(value, usage);
+            var coding = new Coding(ShapeSet.Format2, usage);
+            var written = ValueWriter.Write(ExactShape, value, coding);
+            if (usage == Usage.Command && written.HasReferences)
+            {
+                ValueReader.Read(ExactShape, written.Bytes, coding);
+            }
+
+            return written.Bytes;
         }
         catch (UnsupportedValueException)
         {
@@ -127,18 +223,23 @@ internal sealed class JsonCodec<T>(Usage usage) : ICodec<T>
         }
     }
 
-    private byte[] EncodeLegacy(T value, CodecContext context)
+    private void WarnOfLoss(T value, byte[] bytes, CodecContext context)
     {
-        var bytes = usage == Usage.State ? EncodeLegacyState(value) : context.Legacy.Encode(value);
+        if (hasWarned || context.Warn is not { } warn)
+        {
+            return;
+        }
+
         var count = Interlocked.Increment(ref encoded);
-        var isSample = count <= FirstSamples || count % (usage == Usage.State ? FirstSamples : SamplePeriod) == 0;
-        if (isSample && !hasWarned && context.Warn is { } warn && LossOf(value, bytes) is { } member)
+        var isEarly = count <= FirstSamples && (context.IsLegacy || usage != Usage.State || long.IsPow2(count));
+        if (
+            (isEarly || count % (usage == Usage.State ? FirstSamples : SamplePeriod) == 0)
+            && LossOf(value, bytes, context) is { } member
+        )
         {
             hasWarned = true;
             warn(member);
         }
-
-        return bytes;
     }
 
     // A state that does not read back stopped every replica of the first release, so no stored service depends on its bytes.
@@ -157,15 +258,23 @@ internal sealed class JsonCodec<T>(Usage usage) : ICodec<T>
         return [ExactMark, .. EncodeExact(state)];
     }
 
-    private string? LossOf(T value, byte[] bytes)
+    private string? LossOf(T value, byte[] bytes, CodecContext context)
     {
         try
         {
-            return ObjectComparer.Difference(value, Decode(bytes), freezesQueries: usage != Usage.State);
+            return context.IsLegacy
+                ? ObjectComparer.Difference(value, Decode(bytes), freezesQueries: usage != Usage.State)
+                : Format2Losses.Find(
+                    value,
+                    bytes,
+                    DecodeExact(bytes, usage == Usage.Command ? Usage.General : usage),
+                    usage
+                );
         }
         catch (Exception e) when (LegacyJson.IsRefusal(e))
         {
-            return TypeNames.Short(typeof(T));
+            return TypeNames.Short(typeof(T))
+                + (e is UnsupportedValueException && !context.IsLegacy ? $" ({e.Message})" : "");
         }
     }
 }

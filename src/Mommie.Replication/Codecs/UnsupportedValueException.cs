@@ -4,4 +4,9 @@ namespace Mommie.Replication.Codecs;
 /// A value would not come back as it is, or stored bytes do not fit their type. The message names the member and the fix, and
 /// is the same at every replica.
 /// </summary>
-internal sealed class UnsupportedValueException(string message) : NotSupportedException(message);
+internal sealed class UnsupportedValueException(string message, Exception? cause = null)
+    : NotSupportedException(message, cause)
+{
+    /// <summary>The parts of the message after the member, if a value was refused for what it is.</summary>
+    public (string Reason, string Fix)? Fault { get; init; }
+}

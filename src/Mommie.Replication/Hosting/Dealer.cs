@@ -17,9 +17,9 @@ internal static class Dealer
     /// <summary>If some host would get no lane, one failure could cut all callers off, so the service starts in format 2.</summary>
     /// <returns>Null, or why nothing was made.</returns>
     public static string? Create(Plan plan, string directory) =>
-        plan.ServiceFormat != ServiceHeader.SessionFormat ? KeyDirectories.Create(plan, directory)
+        plan.ServiceFormat is not >= ServiceHeader.SessionFormat ? KeyDirectories.Create(plan, directory)
         : ServiceProtocol.Clients(plan).Count < ServiceProtocol.Replicas(plan).Count
-            ? KeyDirectories.Create(plan with { ServiceFormat = CodecContext.LatestFormat }, directory)
+            ? KeyDirectories.Create(plan with { ServiceFormat = CodecContext.ExactFormat }, directory)
         : KeyDirectories.CreateWith(plan, directory, overwrite: false, Complete);
 
     private static void Complete(Plan plan, string root)

@@ -1,6 +1,8 @@
+using System.Diagnostics.CodeAnalysis;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Mommie.Replication.Codecs.Shapes;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Replicas;
 using Mommie.Runtime.Hosting;
@@ -24,6 +26,8 @@ public static class ReplicationServices
     /// <param name="options">The keys, and which replica this process hosts.</param>
     /// <returns>The services.</returns>
     /// <exception cref="SettingException">There are no keys for that replica.</exception>
+    [RequiresUnreferencedCode(ReflectionSupport.Requirement)]
+    [RequiresDynamicCode(ReflectionSupport.Requirement)]
     public static IServiceCollection AddReplica<TMachine, TCommand, TResult>(
         this IServiceCollection services,
         ReplicationOptions options
@@ -67,6 +71,8 @@ public static class ReplicationServices
     /// <param name="services">The services.</param>
     /// <param name="options">The keys, and which clients this process uses.</param>
     /// <returns>The services.</returns>
+    [RequiresUnreferencedCode(ReflectionSupport.Requirement)]
+    [RequiresDynamicCode(ReflectionSupport.Requirement)]
     public static IServiceCollection AddReplicatedClient<TCommand, TResult>(
         this IServiceCollection services,
         ReplicationOptions options

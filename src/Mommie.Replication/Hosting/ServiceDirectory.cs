@@ -23,13 +23,13 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
 
     /// <summary>The service format in which the epoch began.</summary>
     public int Format =>
-        (Plan.ServiceFormat ?? CodecContext.LegacyFormat) is <= ServiceHeader.SessionFormat and var format
+        (Plan.ServiceFormat ?? CodecContext.LegacyFormat) is <= CodecContext.LatestFormat and var format
             ? format
             : throw new SettingException($"the keys in {Root} are for a newer version of Mommie.Replication");
 
     private bool IsSuccessor { get; } = File.Exists(Path.Combine(Root, HostDirectory.ProposalFile));
 
-    public int CodecFormat => Math.Min(Format, CodecContext.LatestFormat);
+    public int CodecFormat => CodecContext.FormatOf(Format);
 
     public IReadOnlyList<string> AllClients => ServiceProtocol.Clients(Plan);
 

@@ -1,4 +1,5 @@
 using System.Net;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Protocols;
 using Mommie.Replication.Replicas;
@@ -45,7 +46,7 @@ public static class ServiceKeys
                 plan with
                 {
                     Principals = [.. principals],
-                    ServiceFormat = ServiceHeader.SessionFormat,
+                    ServiceFormat = CodecContext.LatestFormat,
                 },
                 directory
             ) is

@@ -36,9 +36,21 @@ internal enum AnswerStatus : byte
 /// <summary>The answer to one call. Replicas must agree on it byte for byte, so its messages are part of the format.</summary>
 internal readonly record struct Answer(AnswerStatus Status, ReadOnlyMemory<byte> Payload)
 {
+    /// <summary>How replicas begin to reject a call that is no command, and so also a kind of command that their format lacks.</summary>
+    public const string OperatorOnly = "only the operator's client";
+
+    /// <summary>The same for the operator.</summary>
+    public const string UnknownKind = "the replicas do not know this kind of call";
+
     private const int MaxMessageLength = 4096;
 
     public int Size => 1 + sizeof(int) + Payload.Length;
+
+    /// <summary>Whether the replicas have rejected the call for its kind, and so have not executed it.</summary>
+    public bool RejectsKind =>
+        Status == AnswerStatus.Rejected
+        && Encoding.UTF8.GetString(Payload.Span) is var message
+        && (message == UnknownKind || message.StartsWith(OperatorOnly, StringComparison.Ordinal));
 
     public static Answer Skipped { get; } =
         Reject("the operator has skipped this call's batch, so it was not executed");

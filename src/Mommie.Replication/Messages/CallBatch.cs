@@ -30,7 +30,7 @@ internal enum CallKind : byte
     /// <summary>A command whose payload and result have format 2. Unknown in format 1.</summary>
     ExactCommand,
 
-    /// <summary>Has no effect. Unknown in format 1, and so rejected there.</summary>
+    /// <summary>Has no effect. Unknown in format 1, and so rejected there. Answer: from format 4 on, the format as a byte.</summary>
     AskFormat,
 
     /// <summary>Raises the format to 3. Payload and answer: the first <see cref="Epochs.Epoch"/>.</summary>
@@ -65,6 +65,9 @@ internal enum CallKind : byte
 
     /// <summary>As <see cref="Session"/>, but the envelope only names its caller's key, and the lane's host has checked that.</summary>
     Attested,
+
+    /// <summary>A command whose payload and result have format 4. Unknown before, and so rejected there.</summary>
+    VerifiedCommand,
 }
 
 /// <summary>One call of a batch.</summary>

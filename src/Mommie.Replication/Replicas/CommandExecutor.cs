@@ -55,7 +55,9 @@ internal sealed class CommandExecutor<TCommand, TResult>(
         }
         catch (Exception e)
         {
-            if (!isQuery && MachineFaults.Includes(e))
+            // A caller chooses the bytes, and so any exception that the application's codec can throw.
+            var isInput = status == AnswerStatus.Rejected && CodecContext.Current is { IsFormat4: true };
+            if (!isQuery && (isInput ? LocalFaults.Includes(e) : MachineFaults.Includes(e)))
             {
                 throw;
             }
@@ -64,21 +66,25 @@ internal sealed class CommandExecutor<TCommand, TResult>(
         }
     }
 
-    // A client of the first release may still call a service of format 2.
-    private static CodecContext.Scope? EnterFormatOf(Call call) =>
-        call.Kind == CallKind.Command && CodecContext.Current is { IsLegacy: false }
-            ? CodecContext.OfOldClient.Enter()
-            : null;
+    // Clients of earlier releases still call in their own formats. Null for that of the service.
+    private static CodecContext? FormatOf(Call call, bool isInput) =>
+        (call.Kind, CodecContext.Current) switch
+        {
+            (CallKind.Command, { IsLegacy: false }) => CodecContext.OfOldClient,
+            (CallKind.ExactCommand, { IsFormat4: true }) => isInput ? CodecContext.ExactInput : CodecContext.Exact,
+            (_, { IsFormat4: true }) when isInput => CodecContext.Input,
+            _ => null,
+        };
 
     private TCommand Decode(Call call)
     {
-        using var scope = EnterFormatOf(call);
+        using var scope = FormatOf(call, isInput: true)?.Enter();
         return commands.Decode(call.Payload.Span);
     }
 
     private Answer Encode(Call call, TResult result)
     {
-        using var scope = EnterFormatOf(call);
+        using var scope = FormatOf(call, isInput: false)?.Enter();
         var bytes = results.Encode(result);
         return bytes.Length <= MaxResultBytes
             ? Answer.Ok(bytes)

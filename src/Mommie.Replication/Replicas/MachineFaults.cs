@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Codecs.Shapes;
 
 namespace Mommie.Replication.Replicas;
@@ -10,32 +11,35 @@ namespace Mommie.Replication.Replicas;
 /// </summary>
 internal static class MachineFaults
 {
-    private const double FullHeap = 0.5;
-
     public static bool Includes(Exception e) =>
         e switch
         {
+            UnsupportedValueException => false,
+
             // BinaryReader's response to a truncated command, and a pattern's to hostile input.
             EndOfStreamException or RegexMatchTimeoutException => false,
-            OutOfMemoryException => IsHeapFull(),
+            OutOfMemoryException => LocalFaults.IsHeapFull(),
             IOException or ThreadInterruptedException => true,
             TypeLoadException or MissingMemberException or BadImageFormatException or ReflectionTypeLoadException =>
                 true,
 
             // Applications also throw these as their own verdicts.
-            UnauthorizedAccessException or TimeoutException or OperationCanceledException => !IsFromApplication(e),
+            UnauthorizedAccessException or TimeoutException or OperationCanceledException => CodecContext.Current
+                is { IsFormat4: true }
+                ? IsFromSystem(e)
+                : !IsFromApplication(e),
             AggregateException all => all.InnerExceptions.Any(Includes),
             _ => e.InnerException is { } cause && Includes(cause),
         };
 
+    // The file system attaches the cause of a denial, and a real cancellation names its token.
+    private static bool IsFromSystem(Exception e) =>
+        e
+            is TaskCanceledException
+                or OperationCanceledException { CancellationToken.CanBeCanceled: true }
+                or { InnerException: IOException or OperationCanceledException };
+
+    // Before format 4. The JIT may inline the thrower, so replicas can differ on this.
     private static bool IsFromApplication(Exception e) =>
         e.TargetSite?.DeclaringType is { } thrower && !ApplicationTypes.IsFramework(thrower);
-
-    // An array or string beyond the runtime's size limits fails on any heap. What the command allocated is garbage by now.
-    private static bool IsHeapFull()
-    {
-        var limit = FullHeap * GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
-        return GC.GetTotalMemory(forceFullCollection: false) > limit
-            && GC.GetTotalMemory(forceFullCollection: true) > limit;
-    }
 }

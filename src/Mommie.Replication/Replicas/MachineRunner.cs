@@ -10,9 +10,12 @@ namespace Mommie.Replication.Replicas;
 internal sealed class MachineRunner
 {
     private readonly ICommandExecutor machine;
-    private readonly Action<string> warn;
-    private readonly Lazy<UndoJournal?> journal;
+    private readonly string node;
+    private readonly ILogger logger;
+    private readonly HashSet<string> costs = [];
     private CodecContext context;
+    private CommandJournal? journal;
+    private bool isFailing;
 
     /// <param name="create">Constructs the state machine, which may fill dictionaries.</param>
     /// <param name="format">The format in which the service starts.</param>
@@ -20,11 +23,11 @@ internal sealed class MachineRunner
     /// <param name="logger">The log.</param>
     public MachineRunner(Func<ICommandExecutor> create, int format, string node, ILogger logger)
     {
-        warn = member => ReplicationLog.Lossy(logger, node, member);
-        context = new(format, warn);
+        (this.node, this.logger) = (node, logger);
+        context = ContextOf(format);
         using var scope = Enter();
         machine = create();
-        journal = new(() => machine.Checked is { } state ? new(machine, state) : null);
+        journal = NewJournal();
     }
 
     public int Format => context.Format;
@@ -35,31 +38,82 @@ internal sealed class MachineRunner
 
     public int LatestVersion => machine.LatestVersion;
 
-    private UndoJournal? Journal => IsLegacy ? null : journal.Value;
-
     /// <summary>Must enclose <see cref="Apply"/>, <see cref="Query"/> and <see cref="Commit"/>.</summary>
     public Scope Enter() => new(context);
 
-    public Answer Apply(Call command) => Journal is { } undoable ? undoable.Apply(command) : machine.Apply(command);
+    public Answer Apply(Call command) => journal is null ? machine.Apply(command) : journal.Apply(command);
 
     public Answer Query(Call query) => machine.Query(query);
 
-    /// <inheritdoc cref="UndoJournal.Commit"/>
-    public string? Commit() => Journal?.Commit();
+    /// <inheritdoc cref="CommandJournal.Commit"/>
+    public string? Commit() => journal?.Commit();
 
     public IReadOnlyList<Page> Snapshot()
     {
         using var scope = Enter();
         var pages = machine.Snapshot();
-        Journal?.Rebase(pages);
+        journal?.Note(pages);
+        isFailing = false;
+        if (!context.IsFormat4)
+        {
+            journal?.Rebase();
+        }
+
         return pages;
     }
 
-    public void Restore(IReadOnlyList<Page> pages, int format, int version)
+    /// <summary>
+    /// A snapshot, or in format 4 the journal if there is none. The protocols discard their logs after a snapshot, so one that cannot be
+    /// taken would stop the service for good.
+    /// </summary>
+    public MachinePages Capture()
     {
-        context = format == Format ? context : new(format, warn);
+        try
+        {
+            return new(Snapshot(), IsJournal: false);
+        }
+        catch (Exception e) when (context.IsFormat4 && journal?.Encode() is { } pages)
+        {
+            using var scope = Enter();
+            if (MachineFaults.Includes(e))
+            {
+                throw;
+            }
+
+            if (!isFailing)
+            {
+                isFailing = true;
+                ReplicationLog.Journaling(logger, node, e.Message.TrimEnd('.'), e);
+            }
+
+            return new(pages, IsJournal: true);
+        }
+    }
+
+    /// <summary>
+    /// Lets the journal begin at the last snapshot. All replicas call this at the same positions, so that their journals agree: PBFT
+    /// compares snapshots.
+    /// </summary>
+    public void Anchor() => journal?.Rebase();
+
+    public void Restore(MachinePages snapshot, int format, int version)
+    {
+        context = format == Format ? context : ContextOf(format);
+        using var scope = Enter();
+        journal = NewJournal();
         UseVersion(version);
-        Restore(pages, new(format, warn) { IsRestoring = true });
+        if (snapshot.IsJournal)
+        {
+            journal!.Restore(snapshot.Pages, pages => Restore(pages, context.Restoring()));
+            return;
+        }
+
+        Restore(snapshot.Pages, context.Restoring());
+        if (context.IsFormat4)
+        {
+            journal!.Note(snapshot.Pages);
+            journal.Rebase();
+        }
     }
 
     /// <exception cref="NotSupportedException">This build lacks the version.</exception>
@@ -75,35 +129,61 @@ internal sealed class MachineRunner
 
         using var scope = Enter();
         Version = target;
-        machine.UseVersion(target);
-        Journal?.Rebase(null);
+        (journal is null ? (Action<int>)machine.UseVersion : journal.UseVersion)(target);
     }
 
     /// <summary>
-    /// Re-encodes the state in the latest format. It goes through a snapshot, since replicas differ in what format 1 does not
-    /// store, depending on when they last restarted. If it throws, the format stays.
+    /// Re-encodes the state in the next format. It goes through a snapshot, since replicas differ in what the old format does not store,
+    /// depending on when they last restarted. If it throws, the format stays.
     /// </summary>
-    public void RaiseFormat()
+    public void RaiseFormat(int target)
     {
-        var (pages, legacy) = (Snapshot(), context);
+        var (pages, old) = (Snapshot(), Format);
         try
         {
-            context = new(CodecContext.LatestFormat);
-            Restore(pages, new(Format) { IsMigrating = true });
-            Snapshot();
+            context = ContextOf(target);
+            Restore(pages, context.MigratingFrom(old));
+            using var scope = Enter();
+            journal = NewJournal();
+            UseVersion(Version);
+            var raised = Snapshot();
+            if (context.IsFormat4)
+            {
+                // Also shows that the new pages can be read, while the old ones are still at hand.
+                Restore(new(raised, IsJournal: false), target, Version);
+            }
         }
         catch
         {
-            Restore(pages, legacy.Format, Version);
+            Restore(new(pages, IsJournal: false), old, Version);
             throw;
         }
     }
+
+    private CodecContext ContextOf(int format) =>
+        new(format, member => ReplicationLog.Lossy(logger, node, format, member)) { Verified = NoteCost };
+
+    private void NoteCost(string cost)
+    {
+        lock (costs)
+        {
+            if (costs.Add(cost))
+            {
+                ReplicationLog.Verifying(logger, node, cost);
+            }
+        }
+    }
+
+    private CommandJournal? NewJournal() =>
+        IsLegacy ? null
+        : machine.Checked is { } state ? new(machine, state)
+        : context.IsFormat4 ? new(machine, null)
+        : null;
 
     private void Restore(IReadOnlyList<Page> pages, CodecContext restoring)
     {
         using var scope = new Scope(restoring);
         machine.Restore(pages);
-        Journal?.Rebase(null);
     }
 
     /// <summary>A codec context and, from format 2 on, the invariant culture: replicas must sort and format alike.</summary>
@@ -131,3 +211,8 @@ internal sealed class MachineRunner
         }
     }
 }
+
+/// <summary>The state machine's part of a service's snapshot.</summary>
+/// <param name="Pages">Its own snapshot, or a <see cref="CommandJournal"/>.</param>
+/// <param name="IsJournal">Which of the two.</param>
+internal readonly record struct MachinePages(IReadOnlyList<Page> Pages, bool IsJournal);

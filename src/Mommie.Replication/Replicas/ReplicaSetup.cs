@@ -60,7 +60,7 @@ internal static class ReplicaSetup
             throw new SettingException($"{reason}, so it does not start. {FixFor(files)}");
         }
 
-        files.Install(state.Machine.LatestVersion, ServiceHeader.SessionFormat);
+        files.Install(state.Machine.LatestVersion, CodecContext.LatestFormat);
         state.Skipped = files.Skipped;
         if (setup.Plan.Backup is { } hash)
         {

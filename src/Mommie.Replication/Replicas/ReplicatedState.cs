@@ -58,7 +58,13 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     /// <summary>Is given the digest and the final answer of each envelope.</summary>
     public Action<byte[], Answer>? Observer { private get; set; }
 
-    public int Format => Epoch is null ? machine.Format : ServiceHeader.SessionFormat;
+    // While an epoch is staging, its machine holds at most a rehearsal, in which replicas differ.
+    public int Format =>
+        Epoch is null ? machine.Format
+        : Epoch.Staged is null ? Math.Max(machine.Format, ServiceHeader.SessionFormat)
+        : ServiceHeader.SessionFormat;
+
+    private bool IsVerifying => machine.Format == CodecContext.LatestFormat;
 
     /// <summary>Enters format 3, with no sessions.</summary>
     public void Begin(EpochRecord? record)
@@ -75,6 +81,11 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         // Often at first, so that a non-deterministic state machine shows in development; rarely later, when it costs more.
         var isSampled = long.IsPow2(Position) || Position % StateDigestPeriod == 0;
         var result = AnswerBatch.Of(Position, isSampled ? StateDigest() : 0, answers);
+        if (isSampled)
+        {
+            machine.Anchor();
+        }
+
         reports.Observe(machine.IsLegacy ? result.Outcome : default);
         return result.Encode();
     }
@@ -156,7 +167,10 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     {
         try
         {
-            return BinaryPrimitives.ReadInt64LittleEndian(Snapshot().Root.Span);
+            // A journal begins where its replica last restarted, if that is later than the others' anchor.
+            LoadOrigin();
+            var parts = Parts(Epoch?.Snapshot() ?? []);
+            return parts.Header.IsJournal ? 0 : BinaryPrimitives.ReadInt64LittleEndian(parts.Combine().Root.Span);
         }
         catch (Exception e) when (!MachineFaults.Includes(e))
         {
@@ -170,25 +184,23 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
             ? [.. call.Payload.ToArray().Chunk(sizeof(long)).Select(b => BinaryPrimitives.ReadInt64LittleEndian(b))]
             : [];
 
-    // While it is staging, the machine holds at most a rehearsal, in which replicas differ.
-    private PagedValue Capture(IReadOnlyList<Page> epoch)
+    private PagedValue Capture(IReadOnlyList<Page> epoch) => Parts(epoch).Combine();
+
+    private ServiceSnapshot Parts(IReadOnlyList<Page> epoch)
     {
         var isStaging = Epoch?.Staged is not null;
+        var own = isStaging ? new([], IsJournal: false) : machine.Capture();
         var header = new ServiceHeader(
             Format,
             Position,
             isStaging ? 1 : machine.Version,
             isClosed,
             pinned?.Position ?? 0
-        );
-        var sessions = Epoch is null ? null : Sessions.Snapshot();
-        return new ServiceSnapshot(
-            header,
-            isStaging ? [] : machine.Snapshot(),
-            pinned?.Pages ?? [],
-            sessions,
-            epoch
-        ).Combine();
+        )
+        {
+            IsJournal = own.IsJournal,
+        };
+        return new(header, own.Pages, pinned?.Pages ?? [], Epoch is null ? null : Sessions.Snapshot(), epoch);
     }
 
     private void RestoreLibrary(ServiceSnapshot parts)
@@ -199,13 +211,13 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     }
 
     private void RestoreMachine(ServiceSnapshot parts) =>
-        machine.Restore(parts.Machine, parts.Header.CodecFormat, parts.Header.Version);
+        machine.Restore(new(parts.Machine, parts.Header.IsJournal), parts.Header.CodecFormat, parts.Header.Version);
 
     private void Load(BackupHeader header, IReadOnlyList<Page> pages)
     {
         if (!header.IsRescue)
         {
-            machine.Restore(pages, header.Format, header.Version);
+            machine.Restore(new(pages, IsJournal: false), header.Format, header.Version);
             return;
         }
 
@@ -294,12 +306,13 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     private Answer Execute(bool isOperator, bool knowsFormat2, Call call) =>
         (call.Kind, machine.IsLegacy) switch
         {
+            (CallKind.VerifiedCommand, _) when IsVerifying => isClosed ? ClosedAnswer : machine.Apply(call),
             (CallKind.Command or CallKind.Upgrade, _) or (CallKind.ExactCommand, false) when isClosed => ClosedAnswer,
             (CallKind.Command, false) when knowsFormat2 => new(AnswerStatus.Outdated, default),
             (CallKind.Command, _) or (CallKind.ExactCommand, false) => machine.Apply(call),
-            (CallKind.AskFormat, false) => Answer.Ok(),
+            (CallKind.AskFormat, false) => Answer.Ok(IsVerifying ? new[] { (byte)Format } : default),
             _ when !isOperator => Answer.Reject(
-                $"only the operator's client, {Epoch?.Record.Own.Configuration.Operator.Name ?? operatorName}, may upgrade or back up the service"
+                $"{Answer.OperatorOnly}, {Epoch?.Record.Own.Configuration.Operator.Name ?? operatorName}, may upgrade or back up the service"
             ),
             (CallKind.BeginBackup, false) when !knowsFormat2 => Answer.Reject(
                 "the service has format 2, which this version of mommie cannot back up"
@@ -312,7 +325,14 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         {
             (CallKind.Ping, _) => Answer.Ok(),
             (CallKind.Upgrade, [var target]) => Upgrade(target),
-            (CallKind.RaiseFormat, [CodecContext.LatestFormat]) => Attempt("the format stays 1", RaiseFormat),
+            (CallKind.RaiseFormat, [CodecContext.ExactFormat]) => Attempt(
+                "the format stays 1",
+                () => RaiseFormat(CodecContext.ExactFormat)
+            ),
+            (CallKind.RaiseFormat, [CodecContext.LatestFormat]) when Epoch is not null => Attempt(
+                "the format stays 3",
+                () => RaiseFormat(CodecContext.LatestFormat)
+            ),
             (CallKind.Adopt, _) when Epoch is null => Attempt($"the format stays {Format}", () => Adopt(call)),
             (CallKind.BeginBackup, [var isFinal]) => Attempt("there is no snapshot", () => BeginBackup(isFinal != 0)),
             (CallKind.ReadBackup or CallKind.EndBackup, [var at, ..]) when at != pinned?.Position => Answer.Reject(
@@ -320,7 +340,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
             ),
             (CallKind.ReadBackup, [_, >= 0 and var offset]) => Answer.Ok(pinned!.Read(offset)),
             (CallKind.EndBackup, [_]) => EndBackup(),
-            _ => Answer.Reject("the replicas do not know this kind of call"),
+            _ => Answer.Reject(Answer.UnknownKind),
         };
 
     private Answer Attempt(string failure, Func<Answer> operation)
@@ -354,11 +374,11 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
             );
     }
 
-    private Answer RaiseFormat()
+    private Answer RaiseFormat(int target)
     {
-        if (machine.IsLegacy)
+        if (machine.Format < target)
         {
-            machine.RaiseFormat();
+            machine.RaiseFormat(target);
             ReplicationLog.FormatRaised(logger, node, machine.Format, Position);
         }
 
@@ -370,7 +390,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         var first = ServiceJson.Read<Epoch>(call.Payload.Span);
         if (machine.IsLegacy)
         {
-            machine.RaiseFormat();
+            machine.RaiseFormat(CodecContext.ExactFormat);
         }
 
         Begin(EpochRecord.Initial(first, null));

@@ -23,12 +23,21 @@ internal sealed record ServiceSnapshot(
         Pages.Split(snapshot.Pages) switch
         {
             [
-                [{ Bytes.Span: [CodecContext.LegacyFormat or CodecContext.LatestFormat, ..] } first],
+                [
+                    {
+                        Bytes.Span: [
+                            CodecContext.LegacyFormat
+                            or CodecContext.ExactFormat
+                            or CodecContext.LatestFormat,
+                            ..,
+                        ]
+                    } first,
+                ],
                 var machine,
                 var backup,
             ] => new(ServiceHeader.Read(first), machine, backup, null, []),
             [
-                [{ Bytes.Span: [ServiceHeader.SessionFormat, ..] } first],
+                [{ Bytes.Span: [ServiceHeader.SessionFormat or CodecContext.LatestFormat, ..] } first],
                 var machine,
                 var backup,
                 var sessions,
@@ -53,11 +62,14 @@ internal sealed record ServiceSnapshot(
 /// <param name="PinnedAt">The position of the backup in progress; 0 if there is none.</param>
 internal sealed record ServiceHeader(int Format, long Position, int Version, bool IsClosed, long PinnedAt)
 {
-    /// <summary>The format of new services: the encoding of format 2, with sessions and handovers.</summary>
+    /// <summary>The encoding of format 2, with sessions and handovers.</summary>
     public const int SessionFormat = 3;
 
     /// <summary>The format in which the state machine's pages are encoded.</summary>
-    public int CodecFormat => Math.Min(Format, CodecContext.LatestFormat);
+    public int CodecFormat => CodecContext.FormatOf(Format);
+
+    /// <summary>Whether a <see cref="CommandJournal"/> stands in for the state machine's pages; only in format 4.</summary>
+    public bool IsJournal { get; init; }
 
     public static ServiceHeader Read(Page page)
     {
@@ -68,7 +80,10 @@ internal sealed record ServiceHeader(int Format, long Position, int Version, boo
             cursor.ReadInt32(),
             cursor.ReadByte() != 0,
             cursor.ReadInt64()
-        );
+        )
+        {
+            IsJournal = !cursor.IsAtEnd && cursor.ReadByte() != 0,
+        };
     }
 
     public Page Encode()
@@ -79,6 +94,11 @@ internal sealed record ServiceHeader(int Format, long Position, int Version, boo
         header.WriteInt32(Version);
         header.WriteByte(IsClosed ? (byte)1 : (byte)0);
         header.WriteInt64(PinnedAt);
+        if (IsJournal)
+        {
+            header.WriteByte(1);
+        }
+
         return new(header.WrittenSpan.ToArray());
     }
 }

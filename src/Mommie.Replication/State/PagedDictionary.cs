@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Diagnostics.CodeAnalysis;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Codecs.Shapes;
 using Mommie.Replication.State;
 using Mommie.Runtime.Wire;
 
@@ -95,19 +96,26 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     /// <summary>Replaces the contents.</summary>
     /// <param name="pages">A snapshot of a dictionary with the same codecs.</param>
     /// <exception cref="InvalidDataException">A page is malformed.</exception>
+    /// <exception cref="NotSupportedException">The stored keys do not fit <typeparamref name="TKey"/>.</exception>
     public void Restore(IReadOnlyList<Page> pages)
     {
         context = CodecContext.Current?.Settled ?? context;
-        var migration = CodecContext.Current is { IsMigrating: true } current ? current : null;
-        var byClass = (migration is null ? pages : []).ToLookup(page => TrieOf(PageEntry.First(page)));
+        var byClass = pages.ToLookup(page => TrieOf(PageEntry.First(page)));
         foreach (var trie in tries)
         {
             trie.Restore(byClass[trie]);
         }
 
-        if (migration is not null)
+        if (CodecContext.Current is { IsMigrating: true } migration)
         {
-            Migrate(pages, migration);
+            Rewrite(
+                pages,
+                entry => new(Reencode(keys, entry.Key, migration), Reencode(values, entry.Value, migration))
+            );
+        }
+        else if (keys is JsonCodec<TKey> && !context.IsLegacy)
+        {
+            AdaptKeys(pages);
         }
     }
 
@@ -134,24 +142,77 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         }
     }
 
-    private void Migrate(IReadOnlyList<Page> pages, CodecContext migration)
+    // Keys are found by their bytes, so after a change of their type every lookup would miss. All scalars change alike.
+    private void AdaptKeys(IReadOnlyList<Page> pages)
     {
-        var count = 0;
+        var areAlike = !context.IsFormat4 || Scalars.Contains(typeof(TKey));
+        try
+        {
+            if (
+                areAlike
+                && pages.Select(PageEntry.First).All(entry => entry.Key.Span.SequenceEqual(Rekeyed(entry).Key.Span))
+            )
+            {
+                return;
+            }
+
+            if (context.IsFormat4)
+            {
+                Rewrite(pages, Rekeyed);
+                return;
+            }
+        }
+        catch (UnsupportedValueException) when (!context.IsFormat4) { }
+
+        context.Warn?.Invoke($"the stored keys of a PagedDictionary, whose type {typeof(TKey).Name} has changed");
+    }
+
+    private PageEntry Rekeyed(PageEntry entry)
+    {
+        try
+        {
+            return entry with { Key = Encode(keys, Decode(keys, entry.Key)) };
+        }
+        catch (Exception e) when (e is not UnsupportedValueException && !LocalFaults.Includes(e))
+        {
+            throw new UnsupportedValueException(
+                $"a stored key is no {typeof(TKey).Name}: keep the old key type, and move the entries in a command",
+                e
+            );
+        }
+    }
+
+    // Only the entries that change are touched, so an upgrade of plain values keeps every page.
+    private void Rewrite(IReadOnlyList<Page> pages, Func<PageEntry, PageEntry> rewrite)
+    {
+        var (count, changed) = (Count, new List<PageEntry>());
         foreach (var entry in pages.SelectMany(page => PageEntry.All(page.Bytes)))
         {
-            Set(new(Reencode(keys, entry.Key, migration), Reencode(values, entry.Value, migration)));
-            if (Count != ++count)
+            var next = rewrite(entry);
+            if (!next.Key.Span.SequenceEqual(entry.Key.Span) || !next.Value.Span.SequenceEqual(entry.Value.Span))
             {
-                throw new UnsupportedValueException(
-                    $"two stored keys of type {typeof(TKey).Name} decode to the same value: remove one of them"
-                );
+                TrieOf(entry).Remove(PageTrie.Hash(entry.Key.Span), entry.Key.Span);
+                changed.Add(next);
             }
+        }
+
+        changed.ForEach(Set);
+        if (Count != count)
+        {
+            throw new UnsupportedValueException(
+                $"two stored keys of type {typeof(TKey).Name} decode to the same value: remove one of them"
+            );
         }
     }
 
     private CodecContext.Scope Enter()
     {
-        if (CodecContext.Current is { IsMigrating: false, IsRestoring: false } current && current != context)
+        // A result may enumerate the dictionary while it is written in an older caller's format.
+        if (
+            CodecContext.Current is { IsMigrating: false, IsRestoring: false } current
+            && current != context
+            && !(current.IsForCall && context.IsFormat4)
+        )
         {
             context = current;
         }

@@ -11,22 +11,28 @@ namespace Mommie.Replication;
 /// <typeparam name="TState">The state. Every field is stored, except those marked <c>[JsonIgnore]</c>.</typeparam>
 /// <typeparam name="TCommand">What clients send.</typeparam>
 /// <typeparam name="TResult">What they get back.</typeparam>
-/// <param name="initial">The state of a new service.</param>
-public abstract class StateMachine<TState, TCommand, TResult>(TState initial)
-    : IStateMachine<TCommand, TResult>,
-        ICheckedState
+public abstract class StateMachine<TState, TCommand, TResult> : IStateMachine<TCommand, TResult>, ICheckedState
 {
     private const int PageBytes = 64 << 10;
 
-    private readonly JsonCodec<TState> codec = new(Usage.State);
+    private readonly StateCodec<TState> codec;
+    private TState state;
+
+    /// <summary>Makes the state machine of a new service.</summary>
+    /// <param name="initial">Its state.</param>
+    protected StateMachine(TState initial) => (codec, state) = (new(this), StateCodec<TState>.Detached(initial));
 
     /// <inheritdoc/>
     public virtual int LatestVersion => 1;
 
-    bool ICheckedState.NeedsCheck => JsonCodec<TState>.MayRefuse;
+    bool ICheckedState.NeedsCheck => StateCodec<TState>.NeedsCheck;
 
     /// <summary>The state.</summary>
-    protected TState State { get; set; } = initial;
+    protected TState State
+    {
+        get => state;
+        set => state = value;
+    }
 
     /// <summary>The version whose behaviour <see cref="Apply"/> must show.</summary>
     protected int Version { get; private set; } = 1;
@@ -38,7 +44,7 @@ public abstract class StateMachine<TState, TCommand, TResult>(TState initial)
     public virtual TResult Query(TCommand query) => throw CommandRejectedException.NoQuery(this);
 
     /// <inheritdoc/>
-    public IReadOnlyList<Page> Snapshot() => [.. codec.Encode(State).Chunk(PageBytes).Select(part => new Page(part))];
+    public IReadOnlyList<Page> Snapshot() => PagesOf(codec.Encode(State));
 
     /// <inheritdoc/>
     public void Restore(IReadOnlyList<Page> pages) => State = codec.Decode(Pages.Concatenate(pages).Span);
@@ -46,5 +52,7 @@ public abstract class StateMachine<TState, TCommand, TResult>(TState initial)
     /// <inheritdoc/>
     public void UseVersion(int version) => Version = version;
 
-    void ICheckedState.Check() => codec.Check(State);
+    IReadOnlyList<Page>? ICheckedState.Check() => codec.Check(ref state) is { } bytes ? PagesOf(bytes) : null;
+
+    private static Page[] PagesOf(byte[] bytes) => [.. bytes.Chunk(PageBytes).Select(part => new Page(part))];
 }

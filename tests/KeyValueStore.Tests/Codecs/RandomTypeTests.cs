@@ -17,9 +17,12 @@ public sealed class RandomTypeTests
     private const BindingFlags Fields =
         BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
-    [Fact]
-    public void Each_value_comes_back_field_by_field_with_equal_pages_or_is_refused_in_time()
+    [Theory]
+    [InlineData(CodecContext.ExactFormat)]
+    [InlineData(CodecContext.LatestFormat)]
+    public void Each_value_comes_back_field_by_field_with_equal_pages_or_is_refused_in_time(int format)
     {
+        using var scope = new CodecContext(format).Enter();
         var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(1, 30));
         var check = typeof(RandomTypeTests).GetMethod(
             nameof(IsSupported),
@@ -28,7 +31,7 @@ public sealed class RandomTypeTests
         var supported = 0;
         foreach (var seed in Enumerable.Range(first, count))
         {
-            var assembly = Compile(seed);
+            var assembly = Compile(seed, format);
             foreach (var make in assembly.GetType("Samples")!.GetMethods().Where(method => method.IsStatic))
             {
                 object? Make(int history, bool isReversed) =>
@@ -67,9 +70,20 @@ public sealed class RandomTypeTests
             Assert.Equal(new PagedValue(machine.Snapshot()), new PagedValue(restored.Snapshot()));
             Assert.Equal(expected, Describe(new PagedDictionary<int, T> { [0] = value }[0]));
             Assert.True(new PagedDictionary<(T, int), int> { [(value, 0)] = 1 }.ContainsKey((restored.Apply(0), 0)));
-            foreach (var codec in new[] { Codec.Json<T>(), new JsonCodec<T>(Usage.Command) })
+            Assert.Equal(expected, Describe(Codec.Json<T>().Decode(Codec.Json<T>().Encode(value))));
+
+            // A caller may not choose a class of the application as a comparer.
+            var commands = new JsonCodec<T>(Usage.Command);
+            if (CodecContext.Current!.IsFormat4 && expected.Contains("Descending", StringComparison.Ordinal))
             {
-                Assert.Equal(expected, Describe(codec.Decode(codec.Encode(value))));
+                Assert.Contains(
+                    "comparer",
+                    Assert.ThrowsAny<NotSupportedException>(() => commands.Encode(value)).Message
+                );
+            }
+            else
+            {
+                Assert.Equal(expected, Describe(commands.Decode(commands.Encode(value))));
             }
         }
 
@@ -112,12 +126,14 @@ public sealed class RandomTypeTests
         return $"{name} {comparer} {(comparer as StringComparer)?.Equals("a", "A")} [{string.Join(", ", isOrdered ? texts : texts.Order(StringComparer.Ordinal))}]";
     }
 
-    private static Assembly Compile(int seed)
+    private static Assembly Compile(int seed, int format)
     {
         var framework = Path.GetDirectoryName(typeof(object).Assembly.Location)!;
 
         // Comparers of one name in two assemblies are ambiguous, and rightly refused.
-        var source = new RandomTypes(seed).Source(TypesPerAssembly).Replace("Descending<", $"Descending{seed}<");
+        var source = new RandomTypes(seed)
+            .Source(TypesPerAssembly)
+            .Replace("Descending<", $"Descending{seed}F{format}<");
         var compilation = CSharpCompilation.Create(
             $"RandomTypes{seed}",
             [CSharpSyntaxTree.ParseText(source)],

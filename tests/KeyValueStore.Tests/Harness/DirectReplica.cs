@@ -23,6 +23,15 @@ internal static class DirectReplica
             log
         );
 
+    /// <summary>The kind of command that a client of this release sends to the replica.</summary>
+    public static CallKind KindOfCommands(ReplicatedState replica) =>
+        replica.Machine.Format switch
+        {
+            CodecContext.LegacyFormat => CallKind.Command,
+            CodecContext.ExactFormat => CallKind.ExactCommand,
+            _ => CallKind.VerifiedCommand,
+        };
+
     /// <summary>Executes a batch of a client of the first release.</summary>
     public static IReadOnlyList<CallAnswer> Execute(ReplicatedState replica, string client, params Call[] calls) =>
         AnswerBatch.Decode(replica.Execute(client, new CallBatch(0, default, [.. calls]).Encode())).Answers;

@@ -23,19 +23,22 @@ internal sealed class StoreProcesses : IDisposable
     private readonly List<FaultyProxy> proxies = [];
     private readonly List<string> log = [];
     private readonly string? preload;
+    private readonly string gatewayAssembly;
     private volatile Func<string, string, bool> isCut = (_, _) => false;
 
-    /// <summary>Makes keys and starts all processes. If it can be partitioned, each link passes through its own proxy.</summary>
+    /// <summary>Makes keys and starts all processes. If it can be partitioned, each link passes through its own proxy. The store of an earlier release may make the keys and run them.</summary>
     public StoreProcesses(
         string protocol,
         bool canPartition,
         string? replicaAssembly = null,
         string? backup = null,
-        string? preload = null
+        string? preload = null,
+        string? release = null
     )
     {
         this.preload = preload;
-        ReplicaAssembly = replicaAssembly ?? StoreAssembly;
+        gatewayAssembly = release ?? StoreAssembly;
+        ReplicaAssembly = replicaAssembly ?? gatewayAssembly;
         var source = Repository.PathOf(
             "specs",
             "Services",
@@ -55,7 +58,7 @@ internal sealed class StoreProcesses : IDisposable
         ];
         using (
             var keys = backup is null
-                ? Spawn("keys", StoreAssembly, "keys", "--protocol", protocol, "--keys", Keys)
+                ? Spawn("keys", gatewayAssembly, "keys", "--protocol", protocol, "--keys", Keys)
                 : Spawn("keys", "mommie.dll", [.. restore, backup])
         )
         {
@@ -145,7 +148,7 @@ internal sealed class StoreProcesses : IDisposable
     public void Start(string name) =>
         running[name] =
             name == Gateway
-                ? Spawn(name, StoreAssembly, "gateway", "--keys", Keys, "--http", Url.ToString())
+                ? Spawn(name, gatewayAssembly, "gateway", "--keys", Keys, "--http", Url.ToString())
                 : Spawn(name, ReplicaAssembly, "replica", name, "--keys", Keys);
 
     /// <summary>Sends SIGTERM, and expects an orderly stop.</summary>

@@ -66,10 +66,12 @@ internal sealed class TestLog : ILogger
 {
     public ConcurrentQueue<string> Lines { get; } = [];
 
+    public LogLevel Level { get; init; } = LogLevel.Warning;
+
     public IDisposable? BeginScope<TState>(TState state)
         where TState : notnull => null;
 
-    public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Warning;
+    public bool IsEnabled(LogLevel logLevel) => logLevel >= Level;
 
     public void Log<TState>(
         LogLevel logLevel,

@@ -30,6 +30,47 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
     {
         TestTier.SkipUnlessLong("restarts each replica three times");
         using var store = new StoreProcesses(protocol, canPartition: false);
+        await UnderLoadAsync(
+            store,
+            protocol,
+            async () =>
+            {
+                await ChangeTimeoutAsync(store, protocol, program, timeout);
+                await UpgradeAsync(store);
+            }
+        );
+    }
+
+    [Theory]
+    [InlineData("raft")]
+    [InlineData("pbft")]
+    public async Task A_service_of_the_previous_release_moves_to_format_4_and_keeps_its_callers(string protocol)
+    {
+        TestTier.SkipUnlessLong("builds the previous release");
+        using var store = new StoreProcesses(
+            protocol,
+            canPartition: false,
+            release: await PreviousRelease.StoreAsync()
+        );
+        await UnderLoadAsync(
+            store,
+            protocol,
+            async () =>
+            {
+                string[] raise = ["upgrade", "--keys", store.Keys, "--service-format", "4"];
+                Assert.Contains("format 4 is not installed on r1", await Tool.RefusalAsync(raise));
+                store.ReplicaAssembly = "KeyValueStore.dll";
+                await RestartEachAsync(store);
+                Assert.Contains("the service runs format 4", await Tool.MommieAsync(raise));
+            }
+        );
+        var backup = Path.Combine(store.Keys, "store.backup");
+        await Tool.MommieAsync("backup", "--keys", store.Keys, "-o", backup);
+        Assert.Equal(4, Mommie.Replication.Backups.BackupFile.Read(backup).Header.Format);
+    }
+
+    private async Task UnderLoadAsync(StoreProcesses store, string protocol, Func<Task> change)
+    {
         using var http = new HttpClient { BaseAddress = store.Url };
         await store.WaitForGatewayAsync();
         await ForEachStoredAsync((key, value) => PutAsync(http, key, value));
@@ -38,8 +79,7 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
         var load = Task.WhenAll(Enumerable.Range(0, Connections).Select(c => LoadAsync(http, c, stop.Token)));
         try
         {
-            await ChangeTimeoutAsync(store, protocol, program, timeout);
-            await UpgradeAsync(store);
+            await change();
 
             // Each replica recovers the new version, and some quorum depends on it.
             await RestartEachAsync(store);

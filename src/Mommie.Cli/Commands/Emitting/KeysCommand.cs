@@ -1,9 +1,9 @@
 using System.CommandLine;
 using Mommie.Cli.Options;
 using Mommie.Cli.Rendering;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Protocols;
-using Mommie.Replication.Replicas;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Tooling.Input;
 
@@ -81,7 +81,7 @@ internal static class KeysCommand
         {
             plan =
                 restore?.Apply(plan)
-                ?? (ServiceProtocol.Runs(plan) ? plan with { ServiceFormat = ServiceHeader.SessionFormat } : plan);
+                ?? (ServiceProtocol.Runs(plan) ? plan with { ServiceFormat = CodecContext.LatestFormat } : plan);
             if (Dealer.Create(plan with { Limits = request.LimitsOver(null) }, directory) is { } refusal)
                 throw Refused(directory, refusal);
             foreach (var principal in plan.Principals)

@@ -58,7 +58,10 @@ internal sealed record KeysRestore(string File, string Hash, BackupHeader Header
             return plan with
             {
                 Backup = Hash,
-                ServiceFormat = Header.Format == CodecContext.LegacyFormat ? null : ServiceHeader.SessionFormat,
+                ServiceFormat =
+                    Header.Format == CodecContext.LegacyFormat
+                        ? null
+                        : Math.Max(Header.Format, ServiceHeader.SessionFormat),
             };
         }
         catch (SettingException e)

@@ -77,12 +77,12 @@ internal static class UpgradeCommand
     private static void Validate(string root, Step step, bool isForced)
     {
         var (kind, target) = (step.Kind, step.Target);
-        if (kind == "format" && target is not (CodecContext.LatestFormat or ServiceHeader.SessionFormat))
+        if (kind == "format" && target is < CodecContext.ExactFormat or > CodecContext.LatestFormat)
             throw new InputException(
                 "MOM8001",
                 "",
                 $"a service cannot move to format {target}",
-                $"The latest format is {ServiceHeader.SessionFormat}."
+                $"The latest format is {CodecContext.LatestFormat}."
             );
         // For format 3 the replicas themselves are asked.
         var replicas = isForced || (kind, target) is ("format", ServiceHeader.SessionFormat) ? [] : ReplicasOf(root);

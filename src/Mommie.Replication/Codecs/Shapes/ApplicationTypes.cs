@@ -26,26 +26,50 @@ internal static class ApplicationTypes
 
     public static bool IsFramework(Type type) => ContentsOf(type.Assembly).IsFramework;
 
-    /// <summary>The types of the assemblies that use this library or declare one of the given types.</summary>
-    public static IEnumerable<Type> Near(IEnumerable<Type> types)
+    /// <summary>
+    /// Whether the application's authors wrote a type, and so know its fields. Published libraries have a strong name of their own. Unlike
+    /// a package list, that is the same in every deployment.
+    /// </summary>
+    public static bool IsOwned(Type type) => ContentsOf(type.Assembly).IsOwned.Value;
+
+    /// <summary>A type, and the types of its items and its type arguments at any depth.</summary>
+    public static IEnumerable<Type> Mentioned(Type type) =>
+        type.IsArray ? Mentioned(type.GetElementType()!) : type.GenericTypeArguments.SelectMany(Mentioned).Append(type);
+
+    /// <summary>The assemblies that use this library or declare one of the given types.</summary>
+    public static IEnumerable<Assembly> AssembliesNear(IEnumerable<Type> types)
     {
         var homes = types.Select(type => type.Assembly).ToHashSet();
-        return In(assembly => homes.Contains(assembly) || References(assembly, typeof(Codec).Assembly));
+        return All().Where(assembly => homes.Contains(assembly) || References(assembly, typeof(Codec).Assembly));
     }
 
+    public static Type[] TypesIn(Assembly assembly) => ContentsOf(assembly).Types.Value;
+
+    public static IEnumerable<Type> VisibleTo(ShapeSet shapes) =>
+        All().Where(shapes.Sees).SelectMany(TypesIn).Where(type => !TypeNames.IsGenerated(type));
+
     /// <summary>The concrete types that a variable can hold besides its own. An open generic one is returned as it is.</summary>
-    public static IEnumerable<Type> Subtypes(Type declared)
-    {
-        var candidates =
-            ComparerNames.ComparedBy(declared) is not null ? In(_ => true)
-            : IsFramework(declared) ? Near(declared.GenericTypeArguments)
-            : In(assembly => assembly == declared.Assembly || Depends(assembly, declared.Assembly));
-        return candidates
-            .Where(type => !type.IsAbstract && !type.IsByRefLike && !type.Name.StartsWith('<'))
+    public static IEnumerable<Type> Subtypes(Type declared, ShapeSet shapes) =>
+        Candidates(declared, shapes)
+            .Where(type => !type.IsAbstract && !type.IsByRefLike)
+            .Where(type => shapes.IsFormat4 ? !TypeNames.IsGenerated(type) : !type.Name.StartsWith('<'))
             .SelectMany(type => Instances(type, declared))
             .Where(type => type != declared)
             .Distinct();
-    }
+
+    // A variable of a framework class is not visited unless it has subclasses, so format 4 must know those of any library.
+    private static IEnumerable<Type> Candidates(Type declared, ShapeSet shapes) =>
+        ComparerNames.ComparedBy(declared) is not null ? All().Where(shapes.Sees).SelectMany(TypesIn)
+        : shapes.IsFormat4 && declared.IsClass && IsFramework(declared)
+            ? All()
+                .Where(shapes.Sees)
+                .SelectMany(assembly => ContentsOf(assembly).Derived.Value[TypeNames.DefinitionOf(declared)])
+        : IsFramework(declared) ? AssembliesNear(declared.GenericTypeArguments).Where(shapes.Sees).SelectMany(TypesIn)
+        : All()
+            .Where(assembly =>
+                assembly == declared.Assembly || (shapes.Sees(assembly) && Depends(assembly, declared.Assembly))
+            )
+            .SelectMany(TypesIn);
 
     private static IEnumerable<Type> Instances(Type type, Type declared)
     {
@@ -98,10 +122,10 @@ internal static class ApplicationTypes
         }
     }
 
-    private static IEnumerable<Type> In(Func<Assembly, bool> isWanted)
+    private static IEnumerable<Assembly> All()
     {
         _ = AreReferencesLoaded.Value;
-        return Loaded().Where(isWanted).SelectMany(assembly => ContentsOf(assembly).Types.Value);
+        return Loaded();
     }
 
     private static IEnumerable<Assembly> Loaded() =>
@@ -122,12 +146,26 @@ internal static class ApplicationTypes
                 new(
                     IsFramework(a.GetName()),
                     a.IsDynamic ? [] : [.. a.GetReferencedAssemblies().Select(name => name.Name)],
-                    new(() => TypesOf(a))
+                    new(() => TypesOf(a)),
+                    new(() => DerivedFromFramework(a)),
+                    new(() =>
+                        !IsFramework(a.GetName())
+                        && (KeyOf(a) == "" || AssembliesNear([]).Any(user => KeyOf(user) == KeyOf(a)))
+                    )
                 )
         );
 
     private static bool IsFramework(AssemblyName name) =>
         FrameworkPrefixes.Any(prefix => $"{name.Name}.".StartsWith(prefix, StringComparison.Ordinal));
+
+    private static string KeyOf(Assembly assembly) => Convert.ToHexString(assembly.GetName().GetPublicKeyToken() ?? []);
+
+    private static ILookup<Type, Type> DerivedFromFramework(Assembly assembly) =>
+        TypesIn(assembly)
+            .SelectMany(type =>
+                Bases(type).Where(root => root != typeof(object) && IsFramework(root)).Select(root => (root, type))
+            )
+            .ToLookup(pair => TypeNames.DefinitionOf(pair.root), pair => pair.type);
 
     private static Type[] TypesOf(Assembly assembly)
     {
@@ -164,5 +202,11 @@ internal static class ApplicationTypes
         return true;
     }
 
-    private sealed record Contents(bool IsFramework, HashSet<string?> References, Lazy<Type[]> Types);
+    private sealed record Contents(
+        bool IsFramework,
+        HashSet<string?> References,
+        Lazy<Type[]> Types,
+        Lazy<ILookup<Type, Type>> Derived,
+        Lazy<bool> IsOwned
+    );
 }

@@ -3,14 +3,25 @@ using System.Text.Json;
 namespace Mommie.Replication.Codecs.Shapes;
 
 /// <summary>A variable of a reference type: null, a reference to an earlier object, or an instance of any allowed type.</summary>
-internal sealed class ReferenceShape<T> : Shape<T?>
+internal class ReferenceShape<T>(ShapeSet shapes) : Shape<T?>
     where T : class
 {
-    private readonly Variants variants = new(typeof(T));
+    private readonly Variants variants = new(shapes, typeof(T));
 
-    public override IEnumerable<Shape> Parts => variants.Shapes;
+    public override IEnumerable<Shape> Parts => variants.All.Select(variant => variant.Shape);
 
-    public override bool NeedsVisit => variants.IsOpen;
+    public override IEnumerable<(Shape Shape, string? Member)> DeclaredParts =>
+        variants
+            .All.Where(variant => variant.Discriminator is null || !ApplicationTypes.IsFramework(typeof(T)))
+            .Select(variant => (variant.Shape, (string?)null));
+
+    public override bool HasUnknownParts => variants.HasGenerics;
+
+    public override bool NeedsVisit => variants.IsOpen || variants.All.Any(variant => variant.Audit is not null);
+
+    public override bool IsMutable => NeedsVisit;
+
+    protected ShapeSet Shapes => shapes;
 
     public override void Write(ValueWriter writer, T? value)
     {
@@ -20,11 +31,7 @@ internal sealed class ReferenceShape<T> : Shape<T?>
             return;
         }
 
-        var variant = variants.Of(value, writer);
-        if (value is Array { Length: 0 } || !writer.TryAbbreviate(value, variant.Shape))
-        {
-            Write(writer, variant, value);
-        }
+        WriteInstance(writer, variants.Of(value, writer), value);
     }
 
     public override T? Read(ref Utf8JsonReader json, ValueReader reader)
@@ -34,28 +41,45 @@ internal sealed class ReferenceShape<T> : Shape<T?>
             return null;
         }
 
-        var (start, expanded) = (reader.Start = json.TokenStartIndex, reader.ExpandedBytes);
-        var isObject = json.TokenType == JsonTokenType.StartObject;
-        if (isObject && reader.HasReferences && ValueReader.TryEnterProperty(ref json, "$ref"u8))
+        if (!reader.HasReferences)
+        {
+            return (T?)ReadInstance(ref json, reader);
+        }
+
+        var start = reader.Start = json.TokenStartIndex;
+        if (json.TokenType == JsonTokenType.StartObject && ValueReader.TryEnterProperty(ref json, "$ref"u8))
         {
             var shared = reader.Resolve<T>(json.GetInt64());
             ValueReader.ReadEndOfObject(ref json);
+            if (reader.Coding.IsGuarded)
+            {
+                variants.RequireInput(shared.GetType());
+            }
+
             return shared;
         }
 
-        var value =
-            isObject && ValueReader.TryEnterProperty(ref json, variants.DiscriminatorName)
-                ? ReadTagged(ref json, reader)
-                : variants.Untagged.ReadObject(ref json, reader);
-        if (value is not null)
-        {
-            reader.Register(start, value, json.BytesConsumed - start + (reader.ExpandedBytes - expanded));
-        }
-
+        var outer = reader.BeginExtent();
+        var value = ReadInstance(ref json, reader);
+        reader.EndExtent(outer, start, json.BytesConsumed, value);
         return (T?)value;
     }
 
-    private void Write(ValueWriter writer, Variant variant, T value)
+    protected virtual void WriteInstance(ValueWriter writer, Variant variant, T value)
+    {
+        if (value is Array { Length: 0 } || !writer.TryAbbreviate(value, variant.Shape))
+        {
+            WriteTagged(writer, variant, value);
+        }
+    }
+
+    protected virtual object? ReadInstance(ref Utf8JsonReader json, ValueReader reader) =>
+        json.TokenType == JsonTokenType.StartObject
+        && ValueReader.TryEnterProperty(ref json, variants.DiscriminatorName)
+            ? ReadTagged(ref json, reader)
+            : variants.Untagged.ReadObject(ref json, reader);
+
+    protected void WriteTagged(ValueWriter writer, Variant variant, T value)
     {
         var json = writer.Json;
         if (variant.Discriminator is null)
@@ -89,15 +113,17 @@ internal sealed class ReferenceShape<T> : Shape<T?>
 
     private object? ReadTagged(ref Utf8JsonReader json, ValueReader reader)
     {
-        var shape = variants.Named(json.TokenType == JsonTokenType.Number ? json.GetInt32() : json.GetString() ?? "");
+        var shape = variants.Named(
+            json.TokenType == JsonTokenType.Number ? json.GetInt32() : json.GetString() ?? "",
+            reader.Coding.IsGuarded
+        );
         if (shape is IMemberwiseShape memberwise)
         {
             return memberwise.ReadMembers(ref json, reader);
         }
 
-        var value = ValueReader.TryEnterProperty(ref json, "$value"u8)
-            ? shape.ReadObject(ref json, reader)
-            : throw new JsonException($"expected $value at offset {json.BytesConsumed}");
+        ValueReader.EnterProperty(ref json, "$value"u8);
+        var value = shape.ReadObject(ref json, reader);
         ValueReader.ReadEndOfObject(ref json);
         return value;
     }

@@ -2,6 +2,7 @@ using System.Collections;
 using System.Globalization;
 using System.Net;
 using System.Numerics;
+using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
@@ -74,15 +75,43 @@ internal static class Scalars
         [typeof(Lock)] = new TextShape<Lock>(_ => "", _ => new()),
     };
 
+    // What format 2 changes in silence.
+    private static readonly Dictionary<Type, Shape> SinceFormat4 = new()
+    {
+        [typeof(Uri)] = new UriShape(),
+        [typeof(IPEndPoint)] = new TextShape<IPEndPoint>(
+            address => address.ToString(),
+            IPEndPoint.Parse,
+            isMutable: true
+        ),
+        [typeof(JsonNode)] = new JsonNodeShape<JsonNode>(),
+        [typeof(JsonObject)] = new JsonNodeShape<JsonObject>(),
+        [typeof(JsonArray)] = new JsonNodeShape<JsonArray>(),
+        [typeof(JsonValue)] = new JsonNodeShape<JsonValue>(),
+        [typeof(JsonElement)] = new ConvertedShape<JsonElement>(Audits.JsonElement),
+        [typeof(JsonDocument)] = new ConvertedShape<JsonDocument>(Audits.JsonElement),
+        [typeof(Memory<byte>)] = new ConvertedShape<Memory<byte>>(Audits.Memory<byte>()),
+        [typeof(ReadOnlyMemory<byte>)] = new ConvertedShape<ReadOnlyMemory<byte>>(Audits.ReadOnlyMemory<byte>()),
+    };
+
     /// <summary>The scalars other than enums.</summary>
     public static IEnumerable<Type> Types => Converted.Concat(Custom.Keys);
 
     public static bool Contains(Type type) => type.IsEnum || Custom.ContainsKey(type) || Converted.Contains(type);
 
     /// <summary>Null if the type is no scalar.</summary>
-    public static Shape? Find(Type type) =>
-        Custom.GetValueOrDefault(type)
-        ?? (Contains(type) ? ShapeFactory.Create(typeof(ConvertedShape<>), [type]) : null);
+    public static Shape? Find(Type type, bool isFormat4) =>
+        (isFormat4 ? SinceFormat4.GetValueOrDefault(type) : null)
+        ?? Custom.GetValueOrDefault(type)
+        ?? (
+            Contains(type)
+                ? ShapeSet.Create(
+                    typeof(ConvertedShape<>),
+                    [type],
+                    isFormat4 && HasOwnConverter(type) ? Audits.ConvertedEnum : null
+                )
+                : null
+        );
 
     /// <summary>Whether a string has no unpaired surrogate, which UTF-8 cannot express.</summary>
     public static bool IsUnicode(ReadOnlySpan<char> text)
@@ -100,7 +129,12 @@ internal static class Scalars
         return true;
     }
 
-    private sealed class ConvertedShape<T> : Shape<T>
+    private static bool HasOwnConverter(Type type) =>
+        type.IsEnum
+        && type.GetCustomAttribute<JsonConverterAttribute>() is { } attribute
+        && !(attribute.ConverterType is { } converter && ApplicationTypes.IsFramework(converter));
+
+    private sealed class ConvertedShape<T>(Audit? audit) : Shape<T>
     {
         private readonly JsonSerializerOptions options = LegacyJson.Portable.Options;
         private readonly JsonConverter<T> converter =
@@ -108,13 +142,24 @@ internal static class Scalars
 
         public override bool HasIdentity => typeof(T) == typeof(byte[]);
 
-        public override bool NeedsVisit => typeof(T) == typeof(JsonElement);
+        public override Audit? Audit => audit;
+
+        public override bool NeedsVisit => typeof(T) == typeof(JsonElement) || audit is not null;
+
+        public override bool IsMutable => HasIdentity || (audit is not null && !typeof(T).IsEnum);
+
+        public override IEnumerable<Shape>? HashedParts => IsMutable ? null : [];
 
         public override void Write(ValueWriter writer, T value)
         {
             if (typeof(T) == typeof(JsonElement) && value is JsonElement { ValueKind: JsonValueKind.Undefined })
             {
                 throw writer.Refuse("is an undefined JsonElement", "make it nullable");
+            }
+
+            if (audit is not null)
+            {
+                writer.Verify(value!, audit);
             }
 
             converter.Write(writer.Json, value, options);
@@ -127,7 +172,7 @@ internal static class Scalars
     private sealed class FloatShape<T> : Shape<T>
         where T : IFloatingPointIeee754<T>
     {
-        private readonly ConvertedShape<T> finite = new();
+        private readonly ConvertedShape<T> finite = new(null);
 
         public override void Write(ValueWriter writer, T value)
         {
@@ -145,6 +190,48 @@ internal static class Scalars
             json.TokenType == JsonTokenType.String
                 ? T.Parse(json.GetString()!, CultureInfo.InvariantCulture)
                 : finite.Read(ref json, reader);
+    }
+
+    /// <summary>A text such as <c>/etc/hosts</c> is an absolute or a relative URI, depending on how it was constructed.</summary>
+    private sealed class UriShape : Shape<Uri>
+    {
+        private readonly StringShape text = new();
+
+        public override void Write(ValueWriter writer, Uri value)
+        {
+            if (
+                Uri.TryCreate(value.OriginalString, UriKind.RelativeOrAbsolute, out var parsed)
+                && parsed.IsAbsoluteUri == value.IsAbsoluteUri
+                && IsUnicode(value.OriginalString)
+            )
+            {
+                writer.Json.WriteStringValue(value.OriginalString);
+                return;
+            }
+
+            writer.Json.WriteStartObject();
+            writer.Json.WritePropertyName(value.IsAbsoluteUri ? "$absolute"u8 : "$relative"u8);
+            text.Write(writer, value.OriginalString);
+            writer.Json.WriteEndObject();
+        }
+
+        public override Uri Read(ref Utf8JsonReader json, ValueReader reader)
+        {
+            if (json.TokenType != JsonTokenType.StartObject)
+            {
+                return new(text.Read(ref json, reader), UriKind.RelativeOrAbsolute);
+            }
+
+            var isAbsolute = ValueReader.TryEnterProperty(ref json, "$absolute"u8);
+            if (!isAbsolute)
+            {
+                ValueReader.EnterProperty(ref json, "$relative"u8);
+            }
+
+            var value = new Uri(text.Read(ref json, reader), isAbsolute ? UriKind.Absolute : UriKind.Relative);
+            ValueReader.ReadEndOfObject(ref json);
+            return value;
+        }
     }
 
     private sealed class StringShape : Shape<string>
@@ -185,6 +272,10 @@ internal static class Scalars
 
         public override bool HasIdentity => isMutable;
 
+        public override bool IsMutable => isMutable;
+
+        public override IEnumerable<Shape>? HashedParts => isMutable ? null : [];
+
         public override void Write(ValueWriter writer, T value) => text.Write(writer, print(value));
 
         public override T Read(ref Utf8JsonReader json, ValueReader reader) =>
@@ -196,16 +287,18 @@ internal static class Scalars
 }
 
 /// <summary>A nullable value type.</summary>
-internal sealed class NullableShape<T> : Shape<T?>
+internal sealed class NullableShape<T>(ShapeSet shapes) : Shape<T?>
     where T : struct
 {
-    public override IEnumerable<Shape> Parts => [Of<T>()];
+    private Shape<T> Present => field ??= shapes.Of<T>();
+
+    public override IEnumerable<Shape> Parts => [Present];
 
     public override void Write(ValueWriter writer, T? value)
     {
         if (value is { } present)
         {
-            Of<T>().Write(writer, present);
+            Present.Write(writer, present);
         }
         else
         {
@@ -214,13 +307,15 @@ internal sealed class NullableShape<T> : Shape<T?>
     }
 
     public override T? Read(ref Utf8JsonReader json, ValueReader reader) =>
-        json.TokenType == JsonTokenType.Null ? null : Of<T>().Read(ref json, reader);
+        json.TokenType == JsonTokenType.Null ? null : Present.Read(ref json, reader);
 }
 
 /// <summary>A variable that holds null or an immutable scalar.</summary>
 internal sealed class OptionalShape<T>(Shape<T> scalar) : Shape<T?>
     where T : class
 {
+    public override IEnumerable<Shape> Parts => [scalar];
+
     public override void Write(ValueWriter writer, T? value)
     {
         if (value is null)

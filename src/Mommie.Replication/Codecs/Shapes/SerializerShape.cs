@@ -6,23 +6,38 @@ namespace Mommie.Replication.Codecs.Shapes;
 /// A type with a <c>[JsonConverter]</c>, or a framework class whose fields are not ours to store. System.Text.Json encodes it,
 /// and each value is compared with its copy.
 /// </summary>
+/// <param name="shapes">Those of its format.</param>
 /// <param name="serializer">Has the converter.</param>
 /// <param name="fallback">Encodes the values that the serializer would change; null to refuse them.</param>
-internal sealed class SerializerShape<T>(LegacyJson serializer, Lazy<Shape>? fallback) : Shape<T>
+internal sealed class SerializerShape<T>(ShapeSet shapes, LegacyJson serializer, Lazy<Shape>? fallback) : Shape<T>
 {
     private static readonly bool HasValueEquality = ObjectComparer.OverridesEquals(typeof(T));
 
     public override IEnumerable<Shape> Parts => fallback is null ? [] : [fallback.Value];
 
-    public override bool NeedsVisit => fallback is null;
+    // A converter may copy an object that the rest of the document shares.
+    public override Audit? Audit => shapes.IsFormat4 && fallback?.Value.IsImmutable != true ? Serialized : null;
+
+    public override bool NeedsVisit => fallback is null || base.NeedsVisit;
 
     public override bool HasIdentity => fallback?.Value.HasIdentity ?? !HasValueEquality;
+
+    public override bool IsMutable => fallback is null;
+
+    public override IEnumerable<Shape>? HashedParts => fallback is null && HasValueEquality ? null : Parts;
+
+    private Audit Serialized => field ??= Audits.Serialized(typeof(T), hasConverter: fallback is not null);
 
     public override void Write(ValueWriter writer, T value)
     {
         // A leading $ could be taken for a reference or a discriminator.
         if (serializer.EncodeIfExact(value) is { } bytes && !bytes.AsSpan().StartsWith("{\"$"u8))
         {
+            if (value is not null)
+            {
+                writer.Verify(value, Audit);
+            }
+
             writer.Json.WriteRawValue(bytes, skipInputValidation: true);
             return;
         }
@@ -60,6 +75,8 @@ internal sealed class SerializerShape<T>(LegacyJson serializer, Lazy<Shape>? fal
 internal sealed class OpaqueShape<T> : Shape<T>
 {
     public override bool NeedsVisit => true;
+
+    public override bool IsMutable => true;
 
     public override void Write(ValueWriter writer, T value) =>
         throw writer.Refuse($"holds a {TypeNames.Short(typeof(T))} with pointers or inline elements", "use an array");

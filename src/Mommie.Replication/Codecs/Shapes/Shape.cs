@@ -8,64 +8,97 @@ internal abstract class Shape
     // A generic type can refer to ever larger instances of itself.
     private const int MaxReachable = 2_000;
 
-    private Facts? facts;
+    private bool? isTotal;
+    private bool? isRecursive;
+    private bool? mayHaveCycle;
+    private bool? isImmutable;
+
+    public abstract Type Type { get; }
 
     /// <summary>The shapes of the values directly inside one of its own.</summary>
     public virtual IEnumerable<Shape> Parts => [];
 
+    /// <summary>The parts that a declaration names, with their members, as opposed to those that an interface merely allows.</summary>
+    public virtual IEnumerable<(Shape Shape, string? Member)> DeclaredParts =>
+        Parts.Select(part => (part, (string?)null));
+
+    /// <summary>Whether it may also have parts that are not listed.</summary>
+    public virtual bool HasUnknownParts => false;
+
+    /// <summary>Null if its values are plain, as far as their parts are. Always null before format 4.</summary>
+    public virtual Audit? Audit => null;
+
     /// <summary>Whether writing may refuse a value or has to normalise it, regardless of its parts.</summary>
-    public virtual bool NeedsVisit => false;
+    public virtual bool NeedsVisit => Audit is not null;
 
     /// <summary>Whether a program can tell a shared instance from two equal ones.</summary>
     public virtual bool HasIdentity => false;
 
+    /// <summary>Whether an instance can change, regardless of its parts.</summary>
+    public virtual bool IsMutable => false;
+
+    /// <summary>Whether <c>Equals</c> and <c>==</c> compare the parts of two instances.</summary>
+    public virtual bool ComparesParts => true;
+
+    /// <summary>The parts that its hash code depends on; null if that may change, or differ in a copy of two equal values.</summary>
+    public virtual IEnumerable<Shape>? HashedParts => Parts;
+
     /// <summary>Whether every value can be written as it is.</summary>
-    public bool IsTotal => (facts ??= Explore()).IsTotal;
+    public bool IsTotal => isTotal ??= !Reaches(shape => shape.NeedsVisit);
 
     /// <summary>Whether a value can contain another of this shape.</summary>
-    public bool IsRecursive => (facts ??= Explore()).IsRecursive;
+    public bool IsRecursive =>
+        isRecursive ??=
+            Explore(Parts, shape => shape.Parts) is var all
+            && (HasUnknownParts || IsEndless(all) || all.Contains(this));
 
     /// <summary>Whether a value can contain a cycle.</summary>
-    public bool MayHaveCycle => (facts ??= Explore()).MayHaveCycle.Value;
+    public bool MayHaveCycle => mayHaveCycle ??= Reaches(shape => shape.IsRecursive);
 
-    /// <summary>The shape of a variable of a type, which may also hold null or a subclass.</summary>
-    public static Shape<T> Of<T>() => Cache<T>.Shape ??= (Shape<T>)ShapeFactory.OfVariable(typeof(T));
+    /// <summary>Whether neither a value nor any of its parts can change.</summary>
+    public bool IsImmutable => isImmutable ??= !Reaches(shape => shape.IsMutable);
+
+    /// <summary>Whether a set of its values finds the same ones after any command or restore.</summary>
+    public bool HasStableHash =>
+        Explore([this], shape => shape.HashedParts ?? []) is var all
+        && !IsEndless(all)
+        && all.All(shape => shape.HashedParts is not null);
+
+    /// <summary>Itself and its parts at any depth.</summary>
+    public HashSet<Shape> Reachable() => Explore([this], shape => shape.Parts);
+
+    /// <summary>Whether it or a part at any depth may meet a condition.</summary>
+    public bool Reaches(Func<Shape, bool> condition) =>
+        Reachable() is var all && (IsEndless(all) || all.Any(condition));
 
     public abstract void WriteObject(ValueWriter writer, object value);
 
     public abstract object? ReadObject(ref Utf8JsonReader json, ValueReader reader);
 
-    private Facts Explore()
+    private static bool IsEndless(HashSet<Shape> reached) =>
+        reached.Count >= MaxReachable || reached.Any(shape => shape.HasUnknownParts);
+
+    private static HashSet<Shape> Explore(IEnumerable<Shape> roots, Func<Shape, IEnumerable<Shape>> next)
     {
         var reached = new HashSet<Shape>();
-        var pending = new Queue<Shape>(Parts);
+        var pending = new Queue<Shape>(roots);
         while (reached.Count < MaxReachable && pending.TryDequeue(out var shape))
         {
-            foreach (var part in reached.Add(shape) ? shape.Parts : [])
+            foreach (var part in reached.Add(shape) ? next(shape) : [])
             {
                 pending.Enqueue(part);
             }
         }
 
-        var isEndless = reached.Count >= MaxReachable;
-        return new(
-            !isEndless && !NeedsVisit && !reached.Any(shape => shape.NeedsVisit),
-            isEndless || reached.Contains(this),
-            new(() => isEndless || reached.Any(shape => shape.IsRecursive))
-        );
-    }
-
-    private sealed record Facts(bool IsTotal, bool IsRecursive, Lazy<bool> MayHaveCycle);
-
-    private static class Cache<T>
-    {
-        public static Shape<T>? Shape { get; set; }
+        return reached;
     }
 }
 
 /// <inheritdoc/>
 internal abstract class Shape<T> : Shape
 {
+    public sealed override Type Type => typeof(T);
+
     public abstract void Write(ValueWriter writer, T value);
 
     /// <summary>Reads a value from its first token, which is the current one, to its last.</summary>
@@ -90,4 +123,7 @@ internal interface IBaseClassShape
 {
     /// <summary>Constructs and fills the base class's part of an uninitialised instance.</summary>
     void ReadInto(ref Utf8JsonReader json, ValueReader reader, object instance);
+
+    /// <summary>Replaces the items of an instance.</summary>
+    void Refill(object instance, System.Collections.IEnumerable source);
 }

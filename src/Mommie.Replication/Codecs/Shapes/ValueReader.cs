@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 
 namespace Mommie.Replication.Codecs.Shapes;
@@ -8,15 +9,20 @@ internal sealed class ValueReader
     // References let a short command describe an exponentially large tree, which Apply might then traverse.
     private const long MaxExpandedCommandBytes = 64 << 20;
 
-    private readonly Dictionary<long, (object Value, long? Bytes)>? objects;
+    private readonly Dictionary<long, (object Value, long? Bytes, int Height)>? objects;
     private readonly int maxDepth;
+    private Dictionary<long, object>? pinned;
     private List<Action>? postponed;
+    private long expandedBytes;
     private int depth;
+    private int deepest;
 
-    private ValueReader(Usage usage, int maxDepth, bool hasReferences) =>
-        (Usage, this.maxDepth, objects) = (usage, maxDepth, hasReferences ? [] : null);
+    private ValueReader(Coding coding, int maxDepth, bool hasReferences) =>
+        (Coding, this.maxDepth, objects) = (coding, maxDepth, hasReferences ? [] : null);
 
-    public Usage Usage { get; }
+    public Coding Coding { get; }
+
+    public Usage Usage => Coding.Usage;
 
     /// <summary>Whether an unknown member means that stored data would be lost.</summary>
     public bool IsStrict => Usage is Usage.Key or Usage.Value or Usage.State;
@@ -26,18 +32,15 @@ internal sealed class ValueReader
     /// <summary>The offset of the object whose reading has just begun.</summary>
     public long Start { get; set; }
 
-    /// <summary>The size of all that the references so far stand for.</summary>
-    public long ExpandedBytes { get; private set; }
-
-    public static T Read<T>(ReadOnlySpan<byte> bytes, Usage usage)
+    public static T Read<T>(Shape<T> shape, ReadOnlySpan<byte> bytes, Coding coding)
     {
         try
         {
-            return Read<T>(bytes, usage, Nesting.Shallow);
+            return Read(shape, bytes, coding, Nesting.Shallow);
         }
         catch (Nesting.NeedsLargeStackException)
         {
-            return ReadDeep<T>(bytes.ToArray(), usage);
+            return ReadDeep(shape, bytes.ToArray(), coding);
         }
     }
 
@@ -62,26 +65,48 @@ internal sealed class ValueReader
         return json.Read();
     }
 
+    public static void EnterProperty(ref Utf8JsonReader json, ReadOnlySpan<byte> name)
+    {
+        if (!TryEnterProperty(ref json, name))
+        {
+            throw new JsonException($"expected {Encoding.UTF8.GetString(name)} at offset {json.BytesConsumed}");
+        }
+    }
+
     public static void ReadEndOfObject(ref Utf8JsonReader json)
     {
         json.Read();
         Expect(in json, JsonTokenType.EndObject);
     }
 
-    public void Enter()
-    {
-        if (++depth > maxDepth)
-        {
-            throw maxDepth == Nesting.Shallow && Nesting.AllowsDeep(Usage)
-                ? new Nesting.NeedsLargeStackException()
-                : new JsonException($"values are nested more than {maxDepth} deep");
-        }
-    }
+    public void Enter() => Reach(++depth);
 
     public void Leave() => depth--;
 
-    /// <summary>Lets references name an object; its size is null while it is still being read.</summary>
-    public void Register(long start, object value, long? bytes = null) => objects?[start] = (value, bytes);
+    /// <summary>Lets references name an object while it is still being read.</summary>
+    public void Register(long start, object value) =>
+        objects?[start] = (pinned?.GetValueOrDefault(start) ?? value, null, 0);
+
+    /// <summary>Makes references to the object at an offset name one that exists already.</summary>
+    public void Pin(long start, object value) => (pinned ??= [])[start] = value;
+
+    /// <summary>Begins to measure the size and height of an object, which every reference to it adds again.</summary>
+    public (long Expanded, int Deepest) BeginExtent()
+    {
+        var outer = (expandedBytes, deepest);
+        deepest = depth;
+        return outer;
+    }
+
+    public void EndExtent((long Expanded, int Deepest) outer, long start, long end, object? value)
+    {
+        if (value is not null)
+        {
+            objects![start] = (value, end - start + (expandedBytes - outer.Expanded), deepest - depth);
+        }
+
+        deepest = Math.Max(deepest, outer.Deepest);
+    }
 
     public T Resolve<T>(long offset)
     {
@@ -96,12 +121,17 @@ internal sealed class ValueReader
 
         if (
             Usage == Usage.Command
-            && (found.Bytes is null || (ExpandedBytes += found.Bytes.Value) > MaxExpandedCommandBytes)
+            && (found.Bytes is null || (expandedBytes += found.Bytes.Value) > MaxExpandedCommandBytes)
         )
         {
             throw new UnsupportedValueException(
                 $"a command must not be cyclic, or expand to more than {MaxExpandedCommandBytes >> 20} MiB: refer to {TypeNames.Short(typeof(T))} by an id"
             );
+        }
+
+        if (Coding.IsGuarded)
+        {
+            Reach(depth + found.Height);
         }
 
         postponed ??= found.Bytes is null ? [] : null;
@@ -123,20 +153,20 @@ internal sealed class ValueReader
         }
     }
 
-    private static T ReadDeep<T>(byte[] bytes, Usage usage) =>
-        Nesting.OnLargeStack(() => Read<T>(bytes, usage, Nesting.Deep));
+    private static T ReadDeep<T>(Shape<T> shape, byte[] bytes, Coding coding) =>
+        Nesting.OnLargeStack(limit => Read(shape, bytes, coding, limit));
 
-    private static T Read<T>(ReadOnlySpan<byte> bytes, Usage usage, int maxDepth)
+    private static T Read<T>(Shape<T> shape, ReadOnlySpan<byte> bytes, Coding coding, int maxDepth)
     {
-        var reader = new ValueReader(usage, maxDepth, bytes.IndexOf("\"$ref\""u8) >= 0);
+        var reader = new ValueReader(coding, maxDepth, bytes.IndexOf("\"$ref\""u8) >= 0);
         var json = new Utf8JsonReader(
             bytes,
-            new JsonReaderOptions { MaxDepth = usage == Usage.Command ? Nesting.CommandJson : int.MaxValue }
+            new JsonReaderOptions { MaxDepth = coding.Usage == Usage.Command ? Nesting.CommandJson : int.MaxValue }
         );
         try
         {
             json.Read();
-            var value = Shape.Of<T>().Read(ref json, reader);
+            var value = shape.Read(ref json, reader);
             reader.postponed?.ForEach(action => action());
             return json.Read() ? throw new JsonException("there is more than one value") : value;
         }
@@ -144,6 +174,17 @@ internal sealed class ValueReader
         {
             // Utf8JsonReader's response to a token of the wrong type.
             throw new JsonException($"{e.Message.TrimEnd('.')}, at offset {json.TokenStartIndex}", e);
+        }
+    }
+
+    private void Reach(int level)
+    {
+        deepest = Math.Max(deepest, level);
+        if (level > maxDepth)
+        {
+            throw Nesting.MayGoDeeper(Usage, maxDepth)
+                ? new Nesting.NeedsLargeStackException()
+                : new JsonException($"values are nested more than {maxDepth} deep");
         }
     }
 

@@ -27,16 +27,34 @@ internal sealed class ValueWriter
 
     private readonly ArrayBufferWriter<byte> buffer = new();
     private readonly Dictionary<object, long> offsets = new(ReferenceEqualityComparer.Instance);
+    private Dictionary<object, object>? sortedItems;
+    private List<AuditedValue>? audited;
     private int depth;
     private int maxDepth;
     private int sortKeyBudget;
-    private bool hasReferences;
 
-    private ValueWriter() => Json = new(buffer, Options);
+    private ValueWriter()
+    {
+        Json = new(buffer, Options);
+        Repeats = new(buffer, Json);
+    }
 
     public Utf8JsonWriter Json { get; }
 
-    public Usage Usage { get; private set; }
+    public Repeats Repeats { get; }
+
+    public Coding Coding { get; private set; }
+
+    public Usage Usage => Coding.Usage;
+
+    public bool IsAtRoot => depth == 0;
+
+    public bool HasReferences { get; set; }
+
+    public int AuditCount => audited?.Count ?? 0;
+
+    /// <summary>Whether it only tries if a member can be written.</summary>
+    public bool IsProbe { get; private init; }
 
     /// <summary>Whether the output is discarded, so that only the parts that may be refused are visited.</summary>
     public bool IsChecking { get; private set; }
@@ -47,12 +65,76 @@ internal sealed class ValueWriter
     /// <summary>The innermost member that is being written, for messages.</summary>
     public string? Member { get; set; }
 
-    public static byte[] Write<T>(T value, Usage usage) => Run(value, usage, isChecking: false);
+    public static Written Write<T>(Shape<T> shape, T value, Coding coding) =>
+        Run(shape, value, coding, isChecking: false);
 
-    public static void Check<T>(T value, Usage usage) => Run(value, usage, isChecking: true);
+    /// <summary>Throws what <see cref="Write"/> would, and finds out whether any value is audited.</summary>
+    public static Written Check<T>(Shape<T> shape, T value, Coding coding) =>
+        Run(shape, value, coding, isChecking: true);
+
+    /// <summary>The bytes of a value, with static objects like any others, and its objects with an identity in order.</summary>
+    public static (byte[] Bytes, List<object> Objects) Survey(ShapeSet shapes, Shape shape, object value)
+    {
+        (byte[], List<object>) Attempt(int limit)
+        {
+            var writer = new ValueWriter
+            {
+                Coding = new(shapes, Usage.Value) { IgnoresStatics = true },
+                maxDepth = limit,
+            };
+            shape.WriteObject(writer, value);
+            return (writer.Finish(), [.. writer.offsets.OrderBy(entry => entry.Value).Select(entry => entry.Key)]);
+        }
+
+        try
+        {
+            return Attempt(Nesting.Shallow);
+        }
+        catch (Nesting.NeedsLargeStackException)
+        {
+            return Nesting.OnLargeStack(Attempt);
+        }
+    }
+
+    /// <summary>Why a value would be refused here; null if it would not.</summary>
+    public UnsupportedValueException? Probe<T>(Shape<T> shape, T value)
+    {
+        try
+        {
+            shape.Write(
+                new()
+                {
+                    IsProbe = true,
+                    IsChecking = true,
+                    Coding = Coding,
+                    depth = depth,
+                    maxDepth = maxDepth,
+                },
+                value
+            );
+            return null;
+        }
+        catch (UnsupportedValueException refusal) when (refusal.Fault is not null)
+        {
+            return refusal;
+        }
+    }
+
+    /// <summary>Notes a value that is not plain.</summary>
+    /// <returns>Whether the audit applies to this document.</returns>
+    public bool Verify(object value, Audit? audit)
+    {
+        if (audit?.AppliesTo(Usage) == true)
+        {
+            (audited ??= []).Add(new(value, audit, Member ?? "the value"));
+            return true;
+        }
+
+        return false;
+    }
 
     public UnsupportedValueException Refuse(string reason, string fix) =>
-        new($"{Member ?? "the value"} {reason}, so it would not come back as it is: {fix}");
+        new($"{Member ?? "the value"} {reason}, so it would not come back as it is: {fix}") { Fault = (reason, fix) };
 
     public void Enter()
     {
@@ -61,53 +143,91 @@ internal sealed class ValueWriter
             return;
         }
 
-        throw maxDepth == Nesting.Shallow && Nesting.AllowsDeep(Usage)
+        throw Nesting.MayGoDeeper(Usage, maxDepth)
             ? new Nesting.NeedsLargeStackException()
             : Refuse($"is cyclic or nested more than {maxDepth} deep", "use a list, or refer to objects by an id");
     }
 
     public void Leave() => depth--;
 
-    /// <summary>Writes a reference in place of an object that was written before; otherwise notes where the object begins.</summary>
+    /// <summary>Where an object was written before. If it was not, it is noted to begin here.</summary>
+    public long? FirstOffsetOf(object value)
+    {
+        ref var offset = ref CollectionsMarshal.GetValueRefOrAddDefault(offsets, value, out var isKnown);
+        if (isKnown)
+        {
+            return offset;
+        }
+
+        offset = Repeats.Position;
+        return null;
+    }
+
+    public void WriteReference(long offset)
+    {
+        HasReferences = true;
+        Json.WriteStartObject();
+        Json.WriteNumber("$ref"u8, offset);
+        Json.WriteEndObject();
+    }
+
+    /// <summary>Writes null in place of an object, once a sort key is long enough.</summary>
+    public bool TryCut(Shape shape)
+    {
+        var isCut = IsSortKey && shape.IsRecursive && --sortKeyBudget < 0;
+        if (isCut)
+        {
+            Json.WriteNullValue();
+        }
+
+        return isCut;
+    }
+
+    /// <summary>In format 2, writes a reference in place of an object that was written before; otherwise notes where the object begins.</summary>
     /// <returns>Whether the object is dealt with.</returns>
     public bool TryAbbreviate(object value, Shape shape)
     {
         if (IsSortKey)
         {
-            var isCut = shape.IsRecursive && --sortKeyBudget < 0;
-            if (isCut)
-            {
-                Json.WriteNullValue();
-            }
-
-            return isCut;
+            return TryCut(shape);
         }
 
-        if (!shape.HasIdentity || Usage == Usage.Key || (IsChecking && !shape.IsRecursive))
+        if (
+            !shape.HasIdentity
+            || Usage == Usage.Key
+            || (IsChecking && !shape.IsRecursive)
+            || FirstOffsetOf(value) is not { } offset
+        )
         {
             return false;
         }
 
         // A restored replica holds copies of a static constant, and must write the same bytes as one that holds the constant.
-        ref var offset = ref CollectionsMarshal.GetValueRefOrAddDefault(offsets, value, out var isKnown);
-        if (!isKnown || (!shape.IsRecursive && StaticConstants.Contains(value)))
+        if (!shape.IsRecursive && StaticConstants.Contains(value))
         {
-            offset = Json.BytesCommitted + Json.BytesPending;
+            offsets[value] = Repeats.Position;
             return false;
         }
 
-        hasReferences = true;
-        Json.WriteStartObject();
-        Json.WriteNumber("$ref"u8, offset);
-        Json.WriteEndObject();
+        WriteReference(offset);
         return true;
+    }
+
+    /// <summary>Sorts a collection only once, however many sort keys of enclosing collections contain it.</summary>
+    public T[] SortedOnce<T>(IEnumerable<T> collection, Func<IEnumerable<T>, T[]> sort)
+    {
+        sortedItems ??= new(ReferenceEqualityComparer.Instance);
+        return (T[])(
+            sortedItems.TryGetValue(collection, out var known) ? known : sortedItems[collection] = sort(collection)
+        );
     }
 
     /// <summary>Sorts items by their encodings, which depend on neither their history nor the culture.</summary>
     /// <param name="items">The items.</param>
     /// <param name="describe">Writes what distinguishes an item.</param>
     /// <param name="identity">The object by whose earlier occurrence equal items are ordered.</param>
-    public void Sort<T>(T[] items, Action<ValueWriter, T> describe, Func<T, object?> identity)
+    /// <param name="isWhole">Whether the items have no cycle, so that their keys need not be cut.</param>
+    public void Sort<T>(T[] items, Action<ValueWriter, T> describe, Func<T, object?> identity, bool isWhole)
     {
         if (items.Length < 2)
         {
@@ -116,57 +236,96 @@ internal sealed class ValueWriter
 
         var writer = new ValueWriter
         {
-            IsSortKey = true,
-            Usage = Usage,
+            IsSortKey = !isWhole,
+            Coding = Coding with { Held = null },
             Member = Member,
+            sortedItems = sortedItems,
             depth = depth,
             maxDepth = maxDepth,
         };
-        var keys = Array.ConvertAll(
-            items,
-            item =>
-            {
-                writer.Reset();
-                writer.sortKeyBudget = SortKeyObjects;
-                describe(writer, item);
-                return new SortKey(writer.Finish(), identity(item) is { } o ? offsets.GetValueOrDefault(o, -1) : -1);
-            }
-        );
+
+        // From format 4 on the sort is stable, so that a restored collection keeps the order of its ties.
+        var keys = new SortKey[items.Length];
+        for (var i = 0; i < keys.Length; i++)
+        {
+            writer.Reset();
+            writer.sortKeyBudget = SortKeyObjects;
+            describe(writer, items[i]);
+            keys[i] = new(
+                writer.Finish(),
+                identity(items[i]) is { } o ? offsets.GetValueOrDefault(o, -1) : -1,
+                Coding.Shapes.IsFormat4 ? i : 0
+            );
+        }
+
         Array.Sort(keys, items);
     }
 
-    private static byte[] Run<T>(T value, Usage usage, bool isChecking)
+    private static Written Run<T>(Shape<T> shape, T value, Coding coding, bool isChecking)
     {
         try
         {
-            return Run(value, usage, isChecking, Nesting.Shallow);
+            return Run(shape, value, coding, isChecking, Nesting.Shallow);
         }
         catch (Nesting.NeedsLargeStackException)
         {
-            return Nesting.OnLargeStack(() => Run(value, usage, isChecking, Nesting.Deep));
+            return RunDeep(shape, value, coding, isChecking);
         }
     }
 
-    private static byte[] Run<T>(T value, Usage usage, bool isChecking, int maxDepth)
+    private static Written RunDeep<T>(Shape<T> shape, T value, Coding coding, bool isChecking) =>
+        Nesting.OnLargeStack(limit => Run(shape, value, coding, isChecking, limit));
+
+    private static Written Run<T>(Shape<T> shape, T value, Coding coding, bool isChecking, int maxDepth)
     {
         // An application's converter may encode another value meanwhile.
         var writer = spare ?? new();
         spare = null;
-        (writer.Usage, writer.IsChecking, writer.maxDepth, writer.hasReferences) = (usage, isChecking, maxDepth, false);
-        Shape.Of<T>().Write(writer, value);
-        var bytes = isChecking ? [] : writer.Finish();
-        if (usage == Usage.Command && writer.hasReferences)
+        (writer.Coding, writer.IsChecking, writer.maxDepth, writer.HasReferences) = (
+            coding,
+            isChecking,
+            maxDepth,
+            false
+        );
+        try
         {
-            ValueReader.Read<T>(bytes, usage);
+            shape.Write(writer, value);
+        }
+        catch (Exception e)
+            when (coding.Shapes.IsFormat4
+                && e
+                    is not (
+                        UnsupportedValueException
+                        or Nesting.NeedsLargeStackException
+                        or PlatformNotSupportedException
+                    )
+            )
+        {
+            if (LocalFaults.Includes(e))
+            {
+                throw;
+            }
+
+            throw new UnsupportedValueException(
+                $"{writer.Member ?? "the value"} cannot be written, since that throws {e.GetType().Name}",
+                e
+            );
         }
 
-        if (writer.buffer.Capacity <= KeptBytes && writer.offsets.Count <= KeptObjects)
+        var written = new Written(
+            isChecking ? [] : writer.Finish(),
+            writer.audited,
+            writer.audited is null ? null : writer.offsets,
+            writer.HasReferences
+        );
+        if (writer.audited is null && writer.buffer.Capacity <= KeptBytes && writer.offsets.Count <= KeptObjects)
         {
             writer.Reset();
+            (writer.Coding, writer.sortedItems) = (default, null);
             spare = writer;
         }
 
-        return bytes;
+        return written;
     }
 
     private byte[] Finish()
@@ -180,13 +339,15 @@ internal sealed class ValueWriter
         Json.Reset();
         buffer.ResetWrittenCount();
         offsets.Clear();
+        Repeats.Clear();
+        audited = null;
     }
 
-    private readonly record struct SortKey(byte[] Text, long FirstOffset) : IComparable<SortKey>
+    private readonly record struct SortKey(byte[] Text, long FirstOffset, int Index) : IComparable<SortKey>
     {
         public int CompareTo(SortKey other) =>
             Text.AsSpan().SequenceCompareTo(other.Text) is not 0 and var order
                 ? order
-                : FirstOffset.CompareTo(other.FirstOffset);
+                : (FirstOffset, Index).CompareTo((other.FirstOffset, other.Index));
     }
 }

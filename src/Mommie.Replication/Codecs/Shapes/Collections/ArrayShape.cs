@@ -3,13 +3,18 @@ using System.Text.Json;
 namespace Mommie.Replication.Codecs.Shapes;
 
 /// <summary>An array of one dimension.</summary>
-internal sealed class ArrayShape<T> : Shape<T[]>
+internal sealed class ArrayShape<T>(ShapeSet shapes) : Shape<T[]>
 {
-    private readonly ItemList<T> items = new(isUnordered: false);
+    private readonly ItemList<T> items = new(shapes, isUnordered: false);
 
     public override IEnumerable<Shape> Parts => items.Parts;
 
     public override bool HasIdentity => true;
+
+    public override bool IsMutable => true;
+
+    // Empty ones have no identity.
+    public override IEnumerable<Shape>? HashedParts => null;
 
     public override void Write(ValueWriter writer, T[] value)
     {
@@ -30,6 +35,13 @@ internal sealed class ArrayShape<T> : Shape<T[]>
         reader.Enter();
         var all = items.Read(ref json, reader);
         reader.Leave();
+
+        // Records that hold the empty array are equal only if it is the same one.
+        if (all.Count == 0 && shapes.IsFormat4)
+        {
+            return [];
+        }
+
         all.CopyTo(array ??= new T[all.Count]);
         return array;
     }
@@ -48,23 +60,33 @@ internal sealed class ArrayShape<T> : Shape<T[]>
 }
 
 /// <summary>An array of several dimensions: its lengths, and its items in row-major order.</summary>
-internal sealed class MatrixShape<TArray, T> : Shape<TArray>
+internal sealed class MatrixShape<TArray, T>(ShapeSet shapes) : Shape<TArray>
     where TArray : class
 {
-    public override IEnumerable<Shape> Parts => [Of<T>()];
+    public override IEnumerable<Shape> Parts => [shapes.Of<T>()];
+
+    // It does not exist while its items are read, so none of them may refer to it.
+    public override Audit? Audit => shapes.IsFormat4 && IsRecursive ? Audits.Matrix : null;
 
     public override bool HasIdentity => true;
+
+    public override bool IsMutable => true;
+
+    // Empty ones have no identity.
+    public override IEnumerable<Shape>? HashedParts => null;
 
     public override void Write(ValueWriter writer, TArray value)
     {
         var array = (Array)(object)value;
-        Of<(int[], T[])>()
+        writer.Verify(value, Audit);
+        shapes
+            .Of<(int[], T[])>()
             .Write(writer, ([.. Enumerable.Range(0, array.Rank).Select(array.GetLength)], [.. array.Cast<T>()]));
     }
 
     public override TArray Read(ref Utf8JsonReader json, ValueReader reader)
     {
-        var (lengths, items) = Of<(int[], T[])>().Read(ref json, reader);
+        var (lengths, items) = shapes.Of<(int[], T[])>().Read(ref json, reader);
         if (lengths.Length != typeof(TArray).GetArrayRank() || lengths.Aggregate(1.0, (a, b) => a * b) != items.Length)
         {
             throw new JsonException("an array's lengths do not fit its items");

@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text;
@@ -6,15 +7,27 @@ using System.Text.Json;
 namespace Mommie.Replication.Codecs.Shapes;
 
 /// <summary>One of a collection's comparers.</summary>
+/// <param name="Shapes">Those of its format.</param>
 /// <param name="Name">Its property in JSON.</param>
 /// <param name="Type">Its declared type.</param>
 /// <param name="Default">The comparer that is not written.</param>
 /// <param name="Get">Reads it from a collection.</param>
-internal sealed record ComparerSlot<TCollection>(string Name, Type Type, object Default, Func<TCollection, object> Get)
+internal sealed record ComparerSlot<TCollection>(
+    ShapeSet Shapes,
+    string Name,
+    Type Type,
+    object Default,
+    Func<TCollection, object> Get
+)
 {
     public byte[] Utf8Name { get; } = Encoding.UTF8.GetBytes(Name);
 
-    public Shape Shape { get; } = ShapeFactory.OfVariable(Type);
+    public Shape Shape { get; } = Shapes.OfVariable(Type);
+
+    /// <summary>Whether the collection finds the same keys after any command or restore.</summary>
+    public bool HasStableKeys =>
+        Shapes.OfVariable(Type.GenericTypeArguments[0]) is var key
+        && (Type.GetGenericTypeDefinition() == typeof(IComparer<>) ? key.IsImmutable : key.HasStableHash);
 }
 
 /// <summary>A collection of the framework: its items, inside an object with its comparers unless those are the default ones.</summary>
@@ -22,6 +35,7 @@ internal sealed record ComparerSlot<TCollection>(string Name, Type Type, object 
 internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items) : Shape<TCollection>, IBaseClassShape
 {
     private ConstructorInfo? constructor;
+    private Lazy<Audit?>? audit;
 
     public ComparerSlot<TCollection>[] Comparers { get; init; } = [];
 
@@ -36,7 +50,33 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
 
     public override IEnumerable<Shape> Parts => items.Parts.Concat(Comparers.Select(comparer => comparer.Shape));
 
+    /// <summary>Why format 4 verifies it, whatever its keys.</summary>
+    public Audit? OwnAudit { get; init; }
+
+    /// <summary>Whether <c>Equals</c> compares its items, as in F#.</summary>
+    public bool IsStructural { get; init; }
+
+    public override Audit? Audit =>
+        (
+            audit ??= new(
+                () =>
+                    !items.Shapes.IsFormat4
+                        ? null
+                        : OwnAudit ?? (Comparers is [{ HasStableKeys: false }, ..] ? Audits.UnstableKeys : null),
+                LazyThreadSafetyMode.PublicationOnly
+            )
+        ).Value;
+
     public override bool HasIdentity => Fill is not null;
+
+    public override bool IsMutable => Fill is not null || OwnAudit is not null;
+
+    public override bool ComparesParts => IsStructural;
+
+    public override IEnumerable<Shape>? HashedParts =>
+        IsStructural ? items.Parts
+        : HasIdentity ? []
+        : null;
 
     public override void Write(ValueWriter writer, TCollection value)
     {
@@ -44,6 +84,11 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
         {
             writer.Json.WriteNullValue();
             return;
+        }
+
+        if (Audit is { } needed)
+        {
+            writer.Verify(value!, needed);
         }
 
         writer.Enter();
@@ -76,6 +121,17 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
     public void ReadInto(ref Utf8JsonReader json, ValueReader reader, object instance) =>
         Read(ref json, reader, instance);
 
+    public void Refill(object instance, IEnumerable source)
+    {
+        ((ICollection<TItem>)instance).Clear();
+        Fill!((TCollection)instance, [.. source.Cast<TItem>()]);
+    }
+
+    private static UnsupportedValueException ChosenComparer() =>
+        new(
+            $"a command's {TypeNames.Short(typeof(TCollection))} must have the default comparer, or an ordinal or invariant StringComparer"
+        );
+
     private bool WriteComparers(ValueWriter writer, TCollection value)
     {
         var isWrapped = false;
@@ -83,6 +139,11 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
         {
             if (slot.Get(value) is var comparer && !comparer.Equals(slot.Default))
             {
+                if (writer.Coding.IsGuarded && !ComparerNames.IsForInput(comparer))
+                {
+                    throw ChosenComparer();
+                }
+
                 if (!isWrapped)
                 {
                     writer.Json.WriteStartObject();
@@ -145,7 +206,22 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
         {
             if (ValueReader.TryEnterProperty(ref json, Comparers[i].Utf8Name))
             {
-                (comparers[i], isWrapped) = (Comparers[i].Shape.ReadObject(ref json, reader), true);
+                // A class is refused before it is read, and so before any of its code runs.
+                var isName = json.TokenType == JsonTokenType.String;
+                (comparers[i], isWrapped) = (
+                    isName || !reader.Coding.IsGuarded ? Comparers[i].Shape.ReadObject(ref json, reader) : null,
+                    true
+                );
+                if (
+                    reader.Coding.IsGuarded
+                    && !(
+                        comparers[i] is { } chosen
+                        && (chosen == Comparers[i].Default || ComparerNames.IsForInput(chosen))
+                    )
+                )
+                {
+                    throw ChosenComparer();
+                }
             }
         }
 
@@ -159,9 +235,15 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
 }
 
 /// <summary>A collection that presents another one, which the state may also hold.</summary>
-internal sealed class WrapperShape<TWrapper, TInner>(string property, Func<TInner, TWrapper> wrap, Shape contents)
-    : Shape<TWrapper>
+internal sealed class WrapperShape<TWrapper, TInner>(
+    ShapeSet shapes,
+    string property,
+    Func<TInner, TWrapper> wrap,
+    Shape contents
+) : Shape<TWrapper>
 {
+    private static readonly object? Empty = typeof(TWrapper).GetProperty("Empty")?.GetValue(null);
+
     private readonly PropertyInfo inner = typeof(TWrapper).GetProperty(
         property,
         BindingFlags.Instance | BindingFlags.NonPublic
@@ -170,12 +252,23 @@ internal sealed class WrapperShape<TWrapper, TInner>(string property, Func<TInne
     // Not the inner variable's shape, through which every list interface would be recursive.
     public override IEnumerable<Shape> Parts => [contents];
 
+    public override bool NeedsVisit => shapes.IsFormat4;
+
+    public override IEnumerable<Shape>? HashedParts => null;
+
+    private Shape<TInner> Inner => field ??= shapes.Of<TInner>();
+
     public override void Write(ValueWriter writer, TWrapper value)
     {
         writer.Enter();
         writer.Json.WriteStartObject();
         writer.Json.WritePropertyName("$inner"u8);
-        Of<TInner>().Write(writer, (TInner)inner.GetValue(value)!);
+
+        // The framework's empty instance wraps a static collection, whose identity a copy would not have.
+        Inner.Write(
+            writer,
+            shapes.IsFormat4 && ReferenceEquals(value, Empty) ? default! : (TInner)inner.GetValue(value)!
+        );
         writer.Json.WriteEndObject();
         writer.Leave();
     }
@@ -188,7 +281,8 @@ internal sealed class WrapperShape<TWrapper, TInner>(string property, Func<TInne
         }
 
         reader.Enter();
-        var value = wrap(Of<TInner>().Read(ref json, reader));
+        var read = Inner.Read(ref json, reader);
+        var value = read is null && shapes.IsFormat4 ? (TWrapper)Empty! : wrap(read);
         ValueReader.ReadEndOfObject(ref json);
         reader.Leave();
         return value;

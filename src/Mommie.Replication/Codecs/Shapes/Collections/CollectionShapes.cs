@@ -6,11 +6,11 @@ using System.Reflection;
 namespace Mommie.Replication.Codecs.Shapes;
 
 /// <summary>Finds the shapes of the framework's collections, and of the interfaces that they implement.</summary>
-internal static class CollectionShapes
+internal sealed class CollectionShapes(ShapeSet shapes)
 {
     // Each method of the catalogue is declared to return the shape of one generic collection.
     private static readonly Dictionary<Type, MethodInfo> Catalogue = typeof(CollectionCatalogue)
-        .GetMethods(BindingFlags.Static | BindingFlags.Public)
+        .GetMethods(BindingFlags.Instance | BindingFlags.Public | BindingFlags.DeclaredOnly)
         .ToDictionary(method => method.ReturnType.GenericTypeArguments[0].GetGenericTypeDefinition());
 
     // What System.Text.Json creates for an interface, which therefore needs no discriminator.
@@ -34,15 +34,24 @@ internal static class CollectionShapes
         [typeof(FrozenDictionary<,>)] = typeof(FrozenDictionary<,>),
     };
 
-    private static readonly ConcurrentDictionary<Type, Shape?> Found = new();
-    private static readonly ConcurrentDictionary<(Type Declared, Type Runtime), Variant?> Views = new();
     private static readonly ConcurrentDictionary<Type, bool> Lists = new();
 
-    /// <summary>Null if the type is no known collection.</summary>
-    public static Shape? Find(Type type) => Found.GetOrAdd(type, Create);
+    private readonly ConcurrentDictionary<Type, Shape?> found = new();
+    private readonly ConcurrentDictionary<(Type Declared, Type Runtime), Variant?> views = new();
+
+    /// <summary>The generic collections, and their interfaces.</summary>
+    public static IEnumerable<Type> Definitions => Catalogue.Keys.Concat(Defaults.Keys);
 
     /// <summary>Whether an application's class that derives from this one can be stored.</summary>
-    public static bool CanBeBase(Type type) => Find(type) is IBaseClassShape and Shape { HasIdentity: true };
+    public static bool CanBeBase(Type type) =>
+        ShapeSet.Format2.Collections.Find(type) is IBaseClassShape and Shape { HasIdentity: true };
+
+    /// <summary>Whether a type is one of the compiler's read-only classes for collection expressions, or a copy of one.</summary>
+    public static bool IsFixedList(Type type) =>
+        type.Name.StartsWith("<>z__ReadOnly", StringComparison.Ordinal) || DefinitionOf(type) == typeof(FixedList<>);
+
+    /// <summary>Null if the type is no known collection.</summary>
+    public Shape? Find(Type type) => found.GetOrAdd(type, static (one, self) => self.Create(one), this);
 
     /// <summary>Whether a type has items by index, and so is more than a query or a view of keys.</summary>
     public static bool IsList(Type type) =>
@@ -59,7 +68,7 @@ internal static class CollectionShapes
         Defaults.GetValueOrDefault(DefinitionOf(declared))?.MakeGenericType(declared.GenericTypeArguments);
 
     /// <summary>The known collections that a variable of an interface or array type can hold, also through covariance.</summary>
-    public static IEnumerable<Type> Implementations(Type declared)
+    public IEnumerable<Type> Implementations(Type declared)
     {
         Type[] arguments = declared.IsArray ? [declared.GetElementType()!] : declared.GenericTypeArguments;
         List<Type[]> choices = [arguments];
@@ -70,7 +79,10 @@ internal static class CollectionShapes
         else if (arguments is [{ IsSealed: false } open] && !ApplicationTypes.IsFramework(open))
         {
             choices.AddRange(
-                ApplicationTypes.Subtypes(open).Where(t => !t.ContainsGenericParameters).Select(t => new[] { t })
+                ApplicationTypes
+                    .Subtypes(open, shapes)
+                    .Where(t => !t.ContainsGenericParameters)
+                    .Select(t => new[] { t })
             );
         }
 
@@ -78,9 +90,23 @@ internal static class CollectionShapes
     }
 
     /// <summary>Writes a sequence of an unknown class as the list that comes back; null if the variable cannot hold a list.</summary>
-    public static Variant? ViewOf(Type declared, Type runtime) => Views.GetOrAdd((declared, runtime), CreateView);
+    public Variant? ViewOf(Type declared, Type runtime) =>
+        views.GetOrAdd((declared, runtime), static (types, self) => self.CreateView(types), this);
 
-    private static Type DefinitionOf(Type type) => type.IsGenericType ? type.GetGenericTypeDefinition() : type;
+    /// <summary>The shape of a collection expression in a state; null if the variable cannot hold one.</summary>
+    public Shape? FixedListOf(Type declared) =>
+        IsSequence(declared)
+            ? (Shape)
+                typeof(CollectionShapes)
+                    .GetMethod(nameof(FixedList), BindingFlags.Instance | BindingFlags.NonPublic)!
+                    .MakeGenericMethod(declared.GenericTypeArguments)
+                    .Invoke(this, null)!
+            : null;
+
+    private static Type DefinitionOf(Type type) => TypeNames.DefinitionOf(type);
+
+    private static bool IsSequence(Type declared) =>
+        declared.IsInterface && Defaults.GetValueOrDefault(DefinitionOf(declared)) == typeof(List<>);
 
     private static IEnumerable<Type> Closed(Type[] arguments) =>
         Catalogue
@@ -88,18 +114,20 @@ internal static class CollectionShapes
             .Select(definition => definition.MakeGenericType(arguments))
             .Concat(arguments is [var item] ? [item.MakeArrayType()] : []);
 
-    private static Shape? Create(Type type) =>
-        type.IsSZArray ? ShapeFactory.Create(typeof(ArrayShape<>), [type.GetElementType()!])
-        : type.IsArray ? ShapeFactory.Create(typeof(MatrixShape<,>), [type, type.GetElementType()!])
-        : (Shape?)
-            Catalogue
-                .GetValueOrDefault(DefinitionOf(type))
-                ?.MakeGenericMethod(type.GenericTypeArguments)
-                .Invoke(null, null);
+    private CollectionShape<IEnumerable<T>, T> FixedList<T>() =>
+        new(new(shapes, isUnordered: false)) { Build = (items, _) => new FixedList<T>([.. items]) };
 
-    private static Variant? CreateView((Type Declared, Type Runtime) types)
+    private Shape? Create(Type type) =>
+        type.IsSZArray ? ShapeSet.Create(typeof(ArrayShape<>), [type.GetElementType()!], shapes)
+        : type.IsArray ? ShapeSet.Create(typeof(MatrixShape<,>), [type, type.GetElementType()!], shapes)
+        : Catalogue.GetValueOrDefault(DefinitionOf(type)) is { } method
+            ? (Shape?)method.MakeGenericMethod(type.GenericTypeArguments).Invoke(new CollectionCatalogue(shapes), null)
+        : shapes.IsFormat4 ? FSharpCollections.Find(shapes, type)
+        : null;
+
+    private Variant? CreateView((Type Declared, Type Runtime) types)
     {
-        if (!types.Declared.IsInterface || Defaults.GetValueOrDefault(DefinitionOf(types.Declared)) != typeof(List<>))
+        if (!IsSequence(types.Declared))
         {
             return null;
         }
@@ -108,7 +136,10 @@ internal static class CollectionShapes
         var isHashed =
             types.Runtime.DeclaringType == typeof(Dictionary<,>)
             || DefinitionOf(types.Runtime) == typeof(ConcurrentBag<>);
-        var items = Activator.CreateInstance(typeof(ItemList<>).MakeGenericType(item), [isHashed]);
-        return new(types.Runtime, null, ShapeFactory.Create(typeof(CollectionShape<,>), [types.Declared, item], items));
+        var items = Activator.CreateInstance(typeof(ItemList<>).MakeGenericType(item), [shapes, isHashed]);
+        return new(types.Runtime, null, ShapeSet.Create(typeof(CollectionShape<,>), [types.Declared, item], items))
+        {
+            Audit = shapes.IsFormat4 ? Audits.ListView : null,
+        };
     }
 }

@@ -4,10 +4,10 @@ using System.Text.Json;
 namespace Mommie.Replication.Codecs.Shapes;
 
 /// <summary>A comparer of <typeparamref name="TItem"/>: the name of a standard one, or an instance of an application's class.</summary>
-internal sealed class ComparerShape<T, TItem> : Shape<T?>
+internal sealed class ComparerShape<T, TItem>(ShapeSet shapes) : Shape<T?>
     where T : class
 {
-    private readonly ReferenceShape<T> custom = new();
+    private readonly Shape<T?> custom = (Shape<T?>)shapes.OfReference(typeof(T));
 
     // Comparer.Create wraps a delegate.
     public override bool NeedsVisit => true;
@@ -33,6 +33,7 @@ internal sealed class ComparerShape<T, TItem> : Shape<T?>
         }
         else
         {
+            writer.Verify(value, shapes.IsFormat4 ? Audits.Comparer : null);
             custom.Write(writer, value);
         }
     }
@@ -59,6 +60,10 @@ internal static class ComparerNames
         type == typeof(StringComparer) ? typeof(string)
         : type.IsGenericType && Definitions.Contains(type.GetGenericTypeDefinition()) ? type.GenericTypeArguments[0]
         : null;
+
+    /// <summary>Whether a command's set or dictionary may have a comparer: one that runs no code of the application, and is the same everywhere.</summary>
+    public static bool IsForInput(object comparer) =>
+        Of(comparer) is "Ordinal" or "OrdinalIgnoreCase" or "Culture::None" or "Culture::IgnoreCase";
 
     public static string? Of(object comparer) =>
         comparer switch

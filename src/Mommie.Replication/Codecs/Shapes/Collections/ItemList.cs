@@ -4,14 +4,23 @@ using System.Text.Json.Serialization;
 namespace Mommie.Replication.Codecs.Shapes;
 
 /// <summary>The items of a collection, as a JSON array.</summary>
+/// <param name="shapes">Those of its format.</param>
 /// <param name="isUnordered">Whether their order depends on history, hash codes or the culture, so that they are sorted.</param>
-internal class ItemList<T>(bool isUnordered)
+internal class ItemList<T>(ShapeSet shapes, bool isUnordered)
 {
     private bool? isTotal;
+    private bool? isWhole;
 
-    public virtual IEnumerable<Shape> Parts => [Shape.Of<T>()];
+    public ShapeSet Shapes => shapes;
+
+    public virtual IEnumerable<Shape> Parts => [Item];
 
     public bool IsTotal => isTotal ??= Parts.All(part => part.IsTotal);
+
+    /// <summary>Whether the items can have no cycle, so that all of their bytes may order them.</summary>
+    protected bool IsWhole => isWhole ??= shapes.IsFormat4 && Parts.All(part => part.IsImmutable);
+
+    private Shape<T> Item => field ??= shapes.Of<T>();
 
     public void Write(ValueWriter writer, IEnumerable<T> items)
     {
@@ -26,9 +35,10 @@ internal class ItemList<T>(bool isUnordered)
         }
         else
         {
-            var sorted = items.ToArray();
-            Sort(writer, sorted);
-            WriteInOrder(writer, sorted);
+            WriteInOrder(
+                writer,
+                IsWhole && Parts.Any(part => part.MayHaveCycle) ? SortedOnce(writer, items) : Sorted(writer, items)
+            );
         }
     }
 
@@ -55,9 +65,9 @@ internal class ItemList<T>(bool isUnordered)
         writer.Json.WriteEndArray();
     }
 
-    protected virtual void WriteItem(ValueWriter writer, T item) => Shape.Of<T>().Write(writer, item);
+    protected virtual void WriteItem(ValueWriter writer, T item) => Item.Write(writer, item);
 
-    protected virtual T ReadItem(ref Utf8JsonReader json, ValueReader reader) => Shape.Of<T>().Read(ref json, reader);
+    protected virtual T ReadItem(ref Utf8JsonReader json, ValueReader reader) => Item.Read(ref json, reader);
 
     protected virtual void Sort(ValueWriter writer, T[] items)
     {
@@ -67,13 +77,24 @@ internal class ItemList<T>(bool isUnordered)
         }
         else
         {
-            writer.Sort(items, WriteItem, item => typeof(T).IsValueType ? null : item);
+            writer.Sort(items, WriteItem, item => typeof(T).IsValueType ? null : item, IsWhole);
         }
+    }
+
+    private T[] SortedOnce(ValueWriter writer, IEnumerable<T> items) =>
+        writer.SortedOnce(items, all => Sorted(writer, all));
+
+    private T[] Sorted(ValueWriter writer, IEnumerable<T> items)
+    {
+        var sorted = items.ToArray();
+        Sort(writer, sorted);
+        return sorted;
     }
 }
 
 /// <summary>The entries of a dictionary: a JSON object if the keys can be its property names, or else an array of pairs.</summary>
-internal sealed class EntryList<TKey, TValue>(bool isUnordered) : ItemList<KeyValuePair<TKey, TValue>>(isUnordered)
+internal sealed class EntryList<TKey, TValue>(ShapeSet shapes, bool isUnordered)
+    : ItemList<KeyValuePair<TKey, TValue>>(shapes, isUnordered)
     where TKey : notnull
 {
     private static readonly JsonSerializerOptions Options = LegacyJson.Portable.Options;
@@ -85,7 +106,18 @@ internal sealed class EntryList<TKey, TValue>(bool isUnordered) : ItemList<KeyVa
             ? (JsonConverter<TKey>)Options.GetConverter(typeof(TKey))
             : null;
 
-    public override IEnumerable<Shape> Parts => [Shape.Of<TKey>(), Shape.Of<TValue>()];
+    private bool? isOrderedByKeys;
+
+    public override IEnumerable<Shape> Parts => [Key, Value];
+
+    private Shape<TKey> Key => field ??= Shapes.Of<TKey>();
+
+    private Shape<TValue> Value => field ??= Shapes.Of<TValue>();
+
+    // Keys that are compared by their contents have different encodings.
+    private bool IsOrderedByKeys =>
+        isOrderedByKeys ??=
+            Names is not null || (Shapes.IsFormat4 && !Key.Reaches(part => part.IsMutable || !part.ComparesParts));
 
     public override List<KeyValuePair<TKey, TValue>> Read(ref Utf8JsonReader json, ValueReader reader)
     {
@@ -99,7 +131,7 @@ internal sealed class EntryList<TKey, TValue>(bool isUnordered) : ItemList<KeyVa
         {
             var key = Names.ReadAsPropertyName(ref json, typeof(TKey), Options);
             json.Read();
-            entries.Add(new(key, Shape.Of<TValue>().Read(ref json, reader)));
+            entries.Add(new(key, Value.Read(ref json, reader)));
         }
 
         return entries;
@@ -107,7 +139,7 @@ internal sealed class EntryList<TKey, TValue>(bool isUnordered) : ItemList<KeyVa
 
     protected override void WriteInOrder(ValueWriter writer, IEnumerable<KeyValuePair<TKey, TValue>> items)
     {
-        var values = Shape.Of<TValue>();
+        var values = Value;
         if (writer.IsChecking && Names is not null)
         {
             foreach (var (_, value) in items)
@@ -138,8 +170,8 @@ internal sealed class EntryList<TKey, TValue>(bool isUnordered) : ItemList<KeyVa
     protected override void WriteItem(ValueWriter writer, KeyValuePair<TKey, TValue> item)
     {
         writer.Json.WriteStartArray();
-        Shape.Of<TKey>().Write(writer, item.Key);
-        Shape.Of<TValue>().Write(writer, item.Value);
+        Key.Write(writer, item.Key);
+        Value.Write(writer, item.Value);
         writer.Json.WriteEndArray();
     }
 
@@ -147,9 +179,9 @@ internal sealed class EntryList<TKey, TValue>(bool isUnordered) : ItemList<KeyVa
     {
         ValueReader.Expect(in json, JsonTokenType.StartArray);
         json.Read();
-        var key = Shape.Of<TKey>().Read(ref json, reader);
+        var key = Key.Read(ref json, reader);
         json.Read();
-        var value = Shape.Of<TValue>().Read(ref json, reader);
+        var value = Value.Read(ref json, reader);
         json.Read();
         ValueReader.Expect(in json, JsonTokenType.EndArray);
         return new(key, value);
@@ -161,14 +193,14 @@ internal sealed class EntryList<TKey, TValue>(bool isUnordered) : ItemList<KeyVa
         {
             Array.Sort(Array.ConvertAll(items, entry => entry.Key as string), items, StringComparer.Ordinal);
         }
-        else if (Names is not null)
+        else if (IsOrderedByKeys)
         {
-            writer.Sort(items, (keys, entry) => Shape.Of<TKey>().Write(keys, entry.Key), _ => null);
+            writer.Sort(items, (keys, entry) => Key.Write(keys, entry.Key), _ => null, Shapes.IsFormat4);
         }
         else
         {
             // Keys that are compared by reference may have equal encodings.
-            writer.Sort(items, WriteItem, entry => typeof(TKey).IsValueType ? null : entry.Key);
+            writer.Sort(items, WriteItem, entry => typeof(TKey).IsValueType ? null : entry.Key, IsWhole);
         }
     }
 

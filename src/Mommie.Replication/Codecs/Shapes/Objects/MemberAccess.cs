@@ -7,7 +7,7 @@ using System.Text.Json.Serialization;
 namespace Mommie.Replication.Codecs.Shapes;
 
 /// <summary>Writes and reads one member of a <typeparamref name="TOwner"/>.</summary>
-internal abstract class MemberAccess<TOwner>(StoredMember member, string name)
+internal abstract class MemberAccess<TOwner>(ShapeSet shapes, StoredMember member, string name)
 {
     private Shape? shape;
 
@@ -19,26 +19,34 @@ internal abstract class MemberAccess<TOwner>(StoredMember member, string name)
         shape ??=
             member.Attribute<JsonConverterAttribute>() is { } converter
             && (member.Property?.PropertyType ?? member.Type) == member.Type
-                ? ShapeFactory.OfConverted(member.Type, converter)
-                : ShapeFactory.OfVariable(member.Type);
+                ? shapes.OfConverted(member.Type, converter)
+                : shapes.OfVariable(member.Type);
 
     protected JsonEncodedText JsonName { get; } = JsonEncodedText.Encode(name, LegacyJson.Format1.Options.Encoder);
 
-    protected string Path { get; } = $"{TypeNames.Short(typeof(TOwner))}.{member.SourceName}";
+    public string Path { get; } = $"{TypeNames.Short(typeof(TOwner))}.{member.SourceName}";
 
-    public static MemberAccess<TOwner> Of(StoredMember member, string name) =>
-        (MemberAccess<TOwner>)
-            Activator.CreateInstance(typeof(Typed<>).MakeGenericType(typeof(TOwner), member.Type), member, name)!;
+    public static MemberAccess<TOwner> Of(ShapeSet shapes, StoredMember member, string name) =>
+        ReflectionSupport.Instantiate<MemberAccess<TOwner>>(
+            typeof(Typed<>),
+            [typeof(TOwner), member.Type],
+            shapes,
+            member,
+            name
+        );
 
     public abstract void Write(ValueWriter writer, ref TOwner owner);
 
     /// <summary>Reads into the field; not for a property.</summary>
     public abstract void Read(ref Utf8JsonReader json, ValueReader reader, ref TOwner owner);
 
-    private sealed class Typed<TValue>(StoredMember member, string name) : MemberAccess<TOwner>(member, name)
+    private sealed class Typed<TValue>(ShapeSet shapes, StoredMember member, string name)
+        : MemberAccess<TOwner>(shapes, member, name)
     {
         private readonly FieldOf? field = member.Field is null ? null : Compile(member.Field);
         private readonly bool isOptional = member.IsOptional;
+        private readonly bool mayBeOmitted =
+            shapes.IsFormat4 && ApplicationTypes.Mentioned(member.Type).Any(IsBehaviour);
         private Shape<TValue>? typed;
 
         private delegate ref TValue FieldOf(ref TOwner owner);
@@ -56,17 +64,36 @@ internal abstract class MemberAccess<TOwner>(StoredMember member, string name)
             if (!isOptional || ObjectComparer.Difference(value, default(TValue)) is not null)
             {
                 writer.Member = Path;
-                writer.Json.WritePropertyName(JsonName);
-                TypedShape.Write(writer, value);
+                if (!mayBeOmitted || value is null || !TryOmit(writer, value))
+                {
+                    writer.Json.WritePropertyName(JsonName);
+                    TypedShape.Write(writer, value);
+                }
             }
         }
 
         public override void Read(ref Utf8JsonReader json, ValueReader reader, ref TOwner owner) =>
             field!(ref owner) = TypedShape.Read(ref json, reader);
 
+        private static bool IsBehaviour(Type type) =>
+            TypeTraits.IsForeign(type)
+            || (!type.IsPrimitive && type.IsValueType && TypeTraits.IsOpaque(type))
+            || (type.IsInterface && ApplicationTypes.IsFramework(type) && CollectionShapes.DefaultOf(type) is null);
+
+        // The owner's constructor runs if a member is missing, and may well make the same delegate or Regex again.
+        private bool TryOmit(ValueWriter writer, TValue value)
+        {
+            var audit =
+                value is Delegate || writer.IsProbe ? Audits.Delegate
+                : writer.Probe(TypedShape, value)?.Fault is var (reason, fix) ? Audits.Omitted(reason, fix)
+                : null;
+            return writer.Verify(value!, audit);
+        }
+
         // C# has no way to take the address of a private readonly field.
         private static FieldOf Compile(FieldInfo field)
         {
+            ReflectionSupport.RequireEmit();
             var method = new DynamicMethod(
                 field.Name,
                 typeof(TValue).MakeByRefType(),

@@ -9,7 +9,8 @@ namespace Mommie.Replication.Codecs.Shapes;
 
 /// <summary>Compares an object with its decoded copy, field by field. Fields marked <c>[JsonIgnore]</c> may differ.</summary>
 /// <param name="freezesQueries">Whether a list is a faithful copy of a query or a view.</param>
-internal sealed class ObjectComparer(bool freezesQueries)
+/// <param name="known">Decides for the inner objects whose copies are known already.</param>
+internal sealed class ObjectComparer(bool freezesQueries, Func<object, object, bool?>? known = null)
 {
     private const int MaxDepth = 2 * Nesting.Shallow;
 
@@ -23,6 +24,8 @@ internal sealed class ObjectComparer(bool freezesQueries)
         (original is null && copy is null) || (typeof(T).IsEnum && EqualityComparer<T>.Default.Equals(original, copy))
             ? null
             : new ObjectComparer(freezesQueries).Compare(original, copy, TypeNames.Short(typeof(T)));
+
+    public bool AreAlike(object? original, object? copy) => Compare(original, copy, "") is null;
 
     public static bool OverridesEquals(Type type) =>
         type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType is { } owner
@@ -86,6 +89,11 @@ internal sealed class ObjectComparer(bool freezesQueries)
             return path;
         }
 
+        if (depth > 0 && known?.Invoke(a, b) is { } isItsCopy)
+        {
+            return isItsCopy ? null : path;
+        }
+
         // A read-only sequence comes back as a list.
         var type = a.GetType();
         if (type != b.GetType())
@@ -110,7 +118,9 @@ internal sealed class ObjectComparer(bool freezesQueries)
         if (!type.IsValueType && !copies.TryAdd(a, b))
         {
             var mayBeCopied =
-                a is Array { Length: 0 } || !ShapeFactory.OfInstance(type).HasIdentity || StaticConstants.Contains(a);
+                a is Array { Length: 0 }
+                || !ShapeSet.Format2.OfInstance(type).HasIdentity
+                || StaticConstants.Contains(a);
             return ReferenceEquals(copies[a], b) || mayBeCopied ? null : path;
         }
 
@@ -134,7 +144,7 @@ internal sealed class ObjectComparer(bool freezesQueries)
                 : path;
         }
 
-        var root = type.IsArray ? type : ShapeFactory.FrameworkBase(type);
+        var root = type.IsArray ? type : TypeTraits.FrameworkBase(type);
         if (root.IsAssignableTo(typeof(IEnumerable)))
         {
             var difference =
@@ -152,7 +162,7 @@ internal sealed class ObjectComparer(bool freezesQueries)
                 : null;
         }
 
-        return ShapeFactory.IsOpaque(type) || ShapeFactory.IsForeign(type) ? path : CompareFields(a, b);
+        return TypeTraits.IsOpaque(type) || TypeTraits.IsForeign(type) ? path : CompareFields(a, b);
     }
 
     private string? CompareFields(object a, object b) =>

@@ -8,17 +8,16 @@ internal sealed class ObjectLayout<T>
 {
     private const BindingFlags Any = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
 
-    private readonly ConstructorInfo? constructor;
     private readonly (int Member, object? Default)[] parameters;
 
-    public ObjectLayout()
+    public ObjectLayout(ShapeSet shapes)
     {
         var fields = StoredMember.Of(typeof(T)).ToList();
         var computed = StoredMember.ComputedOf(typeof(T)).ToList();
-        var root = ShapeFactory.FrameworkBase(typeof(T));
-        BaseCollection = root == typeof(T) ? null : CollectionShapes.Find(root);
-        constructor = BaseCollection is null ? ChooseConstructor([.. fields, .. computed]) : null;
-        var bound = constructor?.GetParameters() ?? [];
+        var root = TypeTraits.FrameworkBase(typeof(T));
+        BaseCollection = root == typeof(T) ? null : shapes.Collections.Find(root);
+        Constructor = BaseCollection is null ? ChooseConstructor([.. fields, .. computed]) : null;
+        var bound = Constructor?.GetParameters() ?? [];
 
         // An ignored field may be stored in another form, by a property that converts it.
         HasIgnored = fields.Exists(member => member.IsIgnored);
@@ -28,14 +27,14 @@ internal sealed class ObjectLayout<T>
             .ToList();
         var stored = fields.Where(member => !member.IsIgnored).Concat(HasIgnored ? settable : []).ToList();
         var taken = new HashSet<string>();
-        Members = [.. stored.Select(member => MemberAccess<T>.Of(member, UniqueName(member, taken)))];
+        Members = [.. stored.Select(member => MemberAccess<T>.Of(shapes, member, UniqueName(member, taken)))];
         Ignored = [.. fields.Concat(computed).Where(member => member.IsIgnored).Select(member => member.Name)];
         Settable = [.. settable.Select(member => member.Name)];
         parameters =
         [
             .. bound.Select(p => (stored.FindIndex(m => Binds(p, m)), p.HasDefaultValue ? p.DefaultValue : null)),
         ];
-        Validates = constructor is { IsPublic: true } && bound.Length > 0 && parameters.All(p => p.Member >= 0);
+        Validates = Constructor is { IsPublic: true } && bound.Length > 0 && parameters.All(p => p.Member >= 0);
 
         var isImmutable = BaseCollection is null && stored.TrueForAll(member => member.Field?.IsInitOnly != false);
         var hasValueEquality = typeof(T).IsValueType || ObjectComparer.OverridesEquals(typeof(T));
@@ -46,6 +45,9 @@ internal sealed class ObjectLayout<T>
     }
 
     public MemberAccess<T>[] Members { get; }
+
+    /// <summary>The one that initialises the members that are not stored.</summary>
+    public ConstructorInfo? Constructor { get; }
 
     /// <summary>The shape of the framework collection from which the class derives, if it does.</summary>
     public Shape? BaseCollection { get; }
@@ -60,11 +62,22 @@ internal sealed class ObjectLayout<T>
     /// <summary>Whether a public constructor takes the members, and so may check a command.</summary>
     public bool Validates { get; }
 
-    /// <inheritdoc cref="Shape.HasIdentity"/>
+    /// <summary>Format 2's guess whether a program can tell a shared instance from two equal ones.</summary>
     public bool HasIdentity { get; }
 
-    /// <summary>The static instances of an immutable class that is compared by reference, as an enum's members are.</summary>
+    /// <summary>In format 2, the static instances of a class with readonly fields that is compared by reference, as an enum's members are.</summary>
     public FieldInfo[] Singletons { get; }
+
+    /// <summary>Why format 4 verifies an instance; null if it is plain.</summary>
+    public Audit? ChooseAudit() =>
+        BaseCollection is { } collection ? Audits.CollectionSubclass(collection.Type)
+        : Array.Exists(Members, one => TypeTraits.IsLibraryInternal(one.Member)) ? Audits.Library(typeof(T))
+        : typeof(T).IsExplicitLayout ? Audits.Overlaid
+        : typeof(T).IsAssignableTo(typeof(IJsonOnDeserialized))
+        || Array.Exists(Members, one => one.Member.Field is null)
+        || (HasIgnored && Array.Exists(parameters, p => p.Member >= 0 && !Members[p.Member].Shape.IsImmutable))
+            ? Audits.Callbacks
+        : null;
 
     /// <summary>Runs the constructor on an object that has been read, so that it initialises the fields that were not.</summary>
     /// <param name="instance">The object, or the boxed struct.</param>
@@ -85,7 +98,7 @@ internal sealed class ObjectLayout<T>
                 parameters,
                 p => p.Member >= 0 && IsRead(p.Member) ? values[p.Member] : p.Default
             );
-            constructor?.Invoke(instance, BindingFlags.DoNotWrapExceptions, null, arguments, null);
+            Constructor?.Invoke(instance, BindingFlags.DoNotWrapExceptions, null, arguments, null);
         }
         catch (Exception e) when (!mustAccept && LegacyJson.IsRefusal(e))
         {

@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -5,20 +6,58 @@ using System.Text.Json.Serialization;
 namespace Mommie.Replication.Codecs.Shapes;
 
 /// <summary>A class or struct, stored field by field.</summary>
-internal sealed class ObjectShape<T> : Shape<T>, IMemberwiseShape
+internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseShape
 {
     private static readonly bool HasCallbacks = typeof(T).IsAssignableTo(typeof(IJsonOnDeserialized));
 
-    private ObjectLayout<T>? layout;
+    private static readonly bool HasFinalizer = ApplicationTypes
+        .Bases(typeof(T))
+        .Any(owner =>
+            owner != typeof(object)
+            && owner.GetMethod("Finalize", BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.DeclaredOnly)
+                is not null
+        );
+
+    private StrongBox<Audit?>? audit;
+    private bool? hasIdentity;
 
     public override IEnumerable<Shape> Parts =>
         Layout
             .Members.Select(member => member.Shape)
             .Concat(Layout.BaseCollection is { } collection ? [collection] : []);
 
-    public override bool HasIdentity => Layout.HasIdentity;
+    public override IEnumerable<(Shape Shape, string? Member)> DeclaredParts =>
+        Layout.Members.Select(member => (member.Shape, ApplicationTypes.IsFramework(typeof(T)) ? null : member.Path));
 
-    private ObjectLayout<T> Layout => layout ??= new();
+    public override Audit? Audit => (audit ??= new(shapes.IsFormat4 ? Layout.ChooseAudit() : null)).Value;
+
+    public override bool HasIdentity =>
+        hasIdentity ??= shapes.IsFormat4 ? !typeof(T).IsValueType && !IsValue : Layout.HasIdentity;
+
+    // A struct changes only as a part of its holder.
+    public override bool IsMutable =>
+        !typeof(T).IsValueType && (Layout.BaseCollection is not null || !TypeTraits.IsReadonly(typeof(T)));
+
+    public override bool ComparesParts => TypeTraits.HasValueEquality(typeof(T));
+
+    public override IEnumerable<Shape>? HashedParts =>
+        !typeof(T).IsValueType && !ObjectComparer.OverridesEquals(typeof(T)) ? []
+        : TypeTraits.HasOwnEquals(typeof(T)) ? (IsImmutable ? [] : null)
+        : IsMutable ? null
+        : Parts;
+
+    // Nothing but ReferenceEquals tells such an object from a copy.
+    private bool IsValue =>
+        IsImmutable
+        && ComparesParts
+        && !Reaches(part => part.Audit is not null)
+        && (TypeTraits.HasOwnEquals(typeof(T)) || !Reaches(part => !part.ComparesParts));
+
+    private ObjectLayout<T> Layout => field ??= new(shapes);
+
+    private StaticInstances<T> Statics => field ??= new(shapes, this, Layout);
+
+    private InputConstructor<T> Input => field ??= new(shapes, Layout);
 
     public override void Write(ValueWriter writer, T value)
     {
@@ -43,13 +82,19 @@ internal sealed class ObjectShape<T> : Shape<T>, IMemberwiseShape
 
     private void WriteMembers(ValueWriter writer, ref T value)
     {
-        foreach (var singleton in Layout.Singletons)
+        if (
+            !typeof(T).IsValueType
+            && !writer.Coding.IgnoresStatics
+            && !Statics.IsEmpty
+            && Statics.TryWrite(writer, value!)
+        )
         {
-            if (ReferenceEquals(singleton.GetValue(null), value))
-            {
-                writer.Json.WriteString("$static"u8, singleton.Name);
-                return;
-            }
+            return;
+        }
+
+        if (Audit is { } needed)
+        {
+            writer.Verify(value!, needed);
         }
 
         var outer = writer.Member;
@@ -71,11 +116,25 @@ internal sealed class ObjectShape<T> : Shape<T>, IMemberwiseShape
 
     private T ReadMembers(ref Utf8JsonReader json, ValueReader reader)
     {
-        if (Layout.Singletons.Length > 0 && ValueReader.TryEnterProperty(ref json, "$static"u8))
+        if (typeof(T).IsValueType || Statics.IsEmpty)
         {
-            return ReadSingleton(ref json);
+            return Accepted(ReadFields(ref json, reader), reader);
         }
 
+        if (ValueReader.TryEnterProperty(ref json, "$static"u8))
+        {
+            return Statics.Read(ref json);
+        }
+
+        var like = shapes.IsFormat4 && ValueReader.TryEnterProperty(ref json, "$like"u8) ? json.GetString() : null;
+        var value = ReadFields(ref json, reader);
+        return like is not null && Statics.TryFind(like, ref value) ? value : Accepted(value, reader);
+    }
+
+    private T Accepted(T value, ValueReader reader) => reader.Coding.IsGuarded ? Input.Accept(value) : value;
+
+    private T ReadFields(ref Utf8JsonReader json, ValueReader reader)
+    {
         var value = Allocate(ref json, reader);
         var members = Layout.Members;
         var (next, isMissing, properties) = (0, default(bool[]), default(object?[]));
@@ -105,7 +164,7 @@ internal sealed class ObjectShape<T> : Shape<T>, IMemberwiseShape
 
         reader.Leave();
         isMissing ??= next == members.Length ? null : MissingFrom(next);
-        var mustAccept = reader.Usage == Usage.Command && Layout.Validates;
+        var mustAccept = reader.Usage == Usage.Command && !reader.Coding.IsGuarded && Layout.Validates;
         return isMissing is not null || mustAccept || HasCallbacks || Layout.HasIgnored
             ? Initialised(value!, isMissing, properties, mustAccept, reader)
             : value;
@@ -119,14 +178,18 @@ internal sealed class ObjectShape<T> : Shape<T>, IMemberwiseShape
         }
 
         var instance = RuntimeHelpers.GetUninitializedObject(typeof(T));
+        if (HasFinalizer && reader.Coding.IsGuarded)
+        {
+            // An exception in a finalizer ends the process, and input decides what the fields hold.
+#pragma warning disable CA1816
+            GC.SuppressFinalize(instance);
+#pragma warning restore CA1816
+        }
+
         reader.Register(reader.Start, instance);
         if (Layout.BaseCollection is IBaseClassShape collection)
         {
-            if (!ValueReader.TryEnterProperty(ref json, "$base"u8))
-            {
-                throw new JsonException($"expected $base at offset {json.BytesConsumed}");
-            }
-
+            ValueReader.EnterProperty(ref json, "$base"u8);
             collection.ReadInto(ref json, reader, instance);
         }
 
@@ -159,17 +222,6 @@ internal sealed class ObjectShape<T> : Shape<T>, IMemberwiseShape
         return (T)instance;
     }
 
-    private T ReadSingleton(ref Utf8JsonReader json)
-    {
-        var name = json.GetString();
-        ValueReader.ReadEndOfObject(ref json);
-        return Array.Find(Layout.Singletons, field => field.Name == name)?.GetValue(null) is T value
-            ? value
-            : throw new UnsupportedValueException(
-                $"{TypeNames.Short(typeof(T))} has no static instance '{name}': restore its old name"
-            );
-    }
-
     private bool[] MissingFrom(int first) => [.. Layout.Members.Select((_, index) => index >= first)];
 
     private int IndexOf(ref readonly Utf8JsonReader json)
@@ -186,7 +238,13 @@ internal sealed class ObjectShape<T> : Shape<T>, IMemberwiseShape
     private void SkipUnknown(ref Utf8JsonReader json, ValueReader reader)
     {
         var name = json.GetString()!;
-        if (!Layout.Ignored.Contains(name) && (reader.IsStrict || Layout.Settable.Contains(name) || name == "$static"))
+
+        // A build that lacks the static instance still has its contents.
+        if (
+            !Layout.Ignored.Contains(name)
+            && !(shapes.IsFormat4 && name == "$like")
+            && (reader.IsStrict || Layout.Settable.Contains(name) || name == "$static")
+        )
         {
             throw new UnsupportedValueException(
                 $"the stored member '{name}' is no field of {TypeNames.Short(typeof(T))}, so its value would be lost: "

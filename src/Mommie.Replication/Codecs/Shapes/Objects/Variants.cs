@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Reflection;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 
 namespace Mommie.Replication.Codecs.Shapes;
@@ -10,11 +11,23 @@ namespace Mommie.Replication.Codecs.Shapes;
 /// <param name="Type">The type.</param>
 /// <param name="Discriminator">Its name or number; null for the variable's default type.</param>
 /// <param name="Shape">The shape of its instances.</param>
-internal sealed record Variant(Type Type, object? Discriminator, Shape Shape);
+internal sealed record Variant(Type Type, object? Discriminator, Shape Shape)
+{
+    /// <summary>What format 4 verifies of it in this variable, beyond its shape.</summary>
+    public Audit? Audit { get; init; }
+
+    /// <summary>Whether a command may select it.</summary>
+    public bool IsInput { get; init; } = true;
+
+    /// <summary>A boxed struct is shared like an object.</summary>
+    public bool HasIdentity => Shape.HasIdentity || ReferenceEquals(Audit, Audits.MutableBox);
+}
 
 /// <summary>The types that a variable of one declared type may hold. Input can select no others.</summary>
 internal sealed class Variants
 {
+    private const string FixedListName = "ReadOnly";
+
     private static readonly Type[] ObjectContainers =
     [
         typeof(object),
@@ -23,6 +36,7 @@ internal sealed class Variants
         typeof(Dictionary<string, object>),
     ];
 
+    private readonly ShapeSet shapes;
     private readonly Type declared;
     private readonly Type? untagged;
     private readonly JsonDerivedTypeAttribute[] listed;
@@ -32,16 +46,14 @@ internal sealed class Variants
     private Table? table;
     private Shape? untaggedShape;
 
-    public Variants(Type declared)
+    public Variants(ShapeSet shapes, Type declared)
     {
-        this.declared = declared;
+        (this.shapes, this.declared) = (shapes, declared);
         listed = [.. declared.GetCustomAttributes<JsonDerivedTypeAttribute>(inherit: false)];
         var name = declared.GetCustomAttribute<JsonPolymorphicAttribute>(inherit: false)?.TypeDiscriminatorPropertyName;
         discriminatorName = Encoding.UTF8.GetBytes(name ?? "$type");
         var isReadable =
-            !declared.IsAbstract
-            || ShapeFactory.IsForeign(declared)
-            || declared.IsDefined(typeof(JsonConverterAttribute), inherit: false);
+            !declared.IsAbstract || IsIndivisible || declared.IsDefined(typeof(JsonConverterAttribute), inherit: false);
         untagged =
             declared == typeof(object)
                 ? typeof(JsonElement)
@@ -50,7 +62,10 @@ internal sealed class Variants
 
     public ReadOnlySpan<byte> DiscriminatorName => discriminatorName;
 
-    public IEnumerable<Shape> Shapes => Known.ByType.Values.Select(variant => variant.Shape);
+    public IEnumerable<Variant> All => Known.ByType.Values;
+
+    /// <summary>Whether the variable can hold instances of a generic subclass, of which there is no list.</summary>
+    public bool HasGenerics => Known.Generics.Count > 0;
 
     /// <summary>Whether the variable can also hold a type that has no variant.</summary>
     public bool IsOpen => Known.IsOpen;
@@ -58,8 +73,12 @@ internal sealed class Variants
     /// <summary>The shape of a value without a discriminator.</summary>
     public Shape Untagged =>
         untaggedShape ??= untagged is not null
-            ? ShapeFactory.OfInstance(untagged)
+            ? shapes.OfInstance(untagged)
             : throw new JsonException($"{TypeNames.Short(declared)} is abstract, and no type is named");
+
+    // One shape writes all its subclasses.
+    private bool IsIndivisible =>
+        TypeTraits.IsForeign(declared) || (shapes.IsFormat4 && declared.IsAssignableTo(typeof(JsonNode)));
 
     private Table Known => table ??= Scan();
 
@@ -69,17 +88,38 @@ internal sealed class Variants
         var type = value.GetType();
         if (writer.Usage == Usage.Key && declared.IsInterface && CollectionShapes.IsList(type))
         {
-            return CollectionShapes.ViewOf(declared, type) ?? Resolve(type, writer);
+            return shapes.Collections.ViewOf(declared, type) ?? Resolve(type, writer);
         }
 
-        return last is { } recent && recent.Type == type ? recent : Resolve(type, writer);
+        var variant = last is { } recent && recent.Type == type ? recent : Resolve(type, writer);
+        return variant.IsInput || !writer.Coding.IsGuarded ? variant : throw NotInput(type);
     }
 
-    public Shape Named(object discriminator) =>
-        (Known.ByName.GetValueOrDefault(discriminator) ?? Rescan().ByName.GetValueOrDefault(discriminator))?.Shape
-        ?? throw new UnsupportedValueException(
-            $"{TypeNames.Short(declared)} has no subtype '{discriminator}': "
-                + "if it was renamed, give it that discriminator with [JsonDerivedType]"
+    public Shape Named(object discriminator, bool isInput)
+    {
+        var variant =
+            Known.ByName.GetValueOrDefault(discriminator)
+            ?? (discriminator is string name ? Generic(name, isInput) : null)
+            ?? Rescan().ByName.GetValueOrDefault(discriminator)
+            ?? throw new UnsupportedValueException(
+                $"{TypeNames.Short(declared)} has no subtype '{discriminator}': "
+                    + "if it was renamed, give it that discriminator with [JsonDerivedType]"
+            );
+        return variant.IsInput || !isInput ? variant.Shape : throw NotInput(variant.Type);
+    }
+
+    /// <summary>Refuses a reference to an object that input could not have selected here.</summary>
+    public void RequireInput(Type type)
+    {
+        if (!(Known.ByType.GetValueOrDefault(type)?.IsInput ?? InputTypes.Allow(shapes, declared, type)))
+        {
+            throw NotInput(type);
+        }
+    }
+
+    private UnsupportedValueException NotInput(Type type) =>
+        new(
+            $"a command cannot hold a {TypeNames.Short(type)} as a {TypeNames.Short(declared)}: list it with [JsonDerivedType]"
         );
 
     private Variant Resolve(Type type, ValueWriter writer)
@@ -89,12 +129,24 @@ internal sealed class Variants
             return last = variant;
         }
 
-        if (Find(type) is { } found)
+        // Only a state is changed further, so only there does it matter that the copy is immutable too.
+        if (
+            shapes.IsFormat4
+            && CollectionShapes.IsFixedList(type)
+            && Known.ByName.GetValueOrDefault(FixedListName) is { } fixedList
+        )
         {
-            return last = byRuntimeType[type] = found with { Type = type };
+            return writer.Usage == Usage.State ? fixedList : shapes.Collections.ViewOf(declared, type)!;
         }
 
-        if (CollectionShapes.ViewOf(declared, type) is not { } view)
+        if (Find(type) is { } found)
+        {
+            return shapes.IsFormat4 && IsHiddenView(type, found)
+                ? Frozen(found, writer)
+                : last = byRuntimeType[type] = found with { Type = type };
+        }
+
+        if (shapes.Collections.ViewOf(declared, type) is not { } view)
         {
             throw writer.Refuse(
                 $"holds a {TypeNames.Short(type)} in a variable of type {TypeNames.Short(declared)}",
@@ -102,10 +154,39 @@ internal sealed class Variants
             );
         }
 
-        return writer.Usage != Usage.State || CollectionShapes.IsList(type)
+        return CollectionShapes.IsList(type) ? view : Frozen(view, writer);
+    }
+
+    private static Variant Frozen(Variant view, ValueWriter writer) =>
+        writer.Usage != Usage.State
             ? view
             : throw writer.Refuse("holds a query or a view of another collection", "store a copy, with ToList()");
-    }
+
+    // Such as the result of SortedSet.GetViewBetween.
+    private static bool IsHiddenView(Type type, Variant found) =>
+        found.Shape is IBaseClassShape and Shape { HasIdentity: true } && found.Shape.Type != type;
+
+    private Variant? Generic(string name, bool isInput) =>
+        shapes.Generics.Parse(name, Known.Generics, isInput) is { } type && declared.IsAssignableFrom(type)
+            ? VariantOf(type, name) with
+            {
+                IsInput = listed.Length == 0 && shapes.Generics.Parse(name, Known.Generics, isInput: true) is not null,
+            }
+            : null;
+
+    private Variant VariantOf(Type type, object? discriminator) =>
+        new(type, discriminator, shapes.OfInstance(type))
+        {
+            IsInput = type == untagged || InputTypes.Allow(shapes, declared, type),
+            Audit =
+                shapes.IsFormat4
+                && type.IsValueType
+                && ApplicationTypes.IsOwned(type)
+                && !type.IsEnum
+                && !TypeTraits.IsReadonly(type)
+                    ? Audits.MutableBox
+                    : null,
+        };
 
     private string Fix() =>
         ComparerNames.ComparedBy(declared) is not null ? "use a StringComparer, or write the comparer as a class"
@@ -119,18 +200,23 @@ internal sealed class Variants
             ApplicationTypes.IsFramework(type) && !type.IsArray
                 ? ApplicationTypes
                     .Bases(type)
-                    .FirstOrDefault(t => CollectionShapes.Find(t) is not null || Scalars.Contains(t))
+                    .FirstOrDefault(t => shapes.Collections.Find(t) is not null || Scalars.Contains(t))
                     ?? type
                 : type;
-        if (
-            (visible == untagged && listed.Length == 0 && declared != typeof(object))
-            || ShapeFactory.IsForeign(declared)
-        )
+        if ((visible == untagged && listed.Length == 0 && declared != typeof(object)) || IsIndivisible)
         {
             return new(type, null, Untagged);
         }
 
-        return Known.ByType.GetValueOrDefault(visible) ?? Rescan().ByType.GetValueOrDefault(visible);
+        return Known.ByType.GetValueOrDefault(visible)
+            ?? (
+                type.IsGenericType
+                && Generic(TypeNames.Stored(type), isInput: false) is { } generic
+                && generic.Type == type
+                    ? generic
+                    : null
+            )
+            ?? Rescan().ByType.GetValueOrDefault(visible);
     }
 
     private Table Rescan() => Known.Generation == ApplicationTypes.Generation ? Known : table = Scan();
@@ -141,7 +227,7 @@ internal sealed class Variants
         var byType = new Dictionary<Type, Variant>();
         foreach (var entry in listed)
         {
-            Add(entry.DerivedType, entry.TypeDiscriminator ?? TypeNames.Stored(entry.DerivedType));
+            Add(entry.DerivedType, entry.TypeDiscriminator ?? NameOf(entry.DerivedType));
         }
 
         if (untagged is not null && declared != typeof(object) && (!untagged.IsAbstract || subtypes.Count == 0))
@@ -149,10 +235,19 @@ internal sealed class Variants
             Add(untagged, null);
         }
 
-        // A list of derived types is also the application's allowlist for input.
-        foreach (var type in subtypes.Where(type => listed.Length == 0 && !type.ContainsGenericParameters))
+        // A list of derived types is the application's allowlist for input. Format 2 applies it to every value.
+        foreach (
+            var type in subtypes.Where(type =>
+                (listed.Length == 0 || shapes.IsFormat4) && !type.ContainsGenericParameters
+            )
+        )
         {
-            Add(type, TypeNames.Stored(type));
+            Add(type, NameOf(type));
+        }
+
+        if (shapes.IsFormat4 && shapes.Collections.FixedListOf(declared) is { } fixedList)
+        {
+            byType[fixedList.Type] = new(fixedList.Type, FixedListName, fixedList) { IsInput = false };
         }
 
         var named = byType.Values.Where(v => v.Discriminator is not null).GroupBy(v => v.Discriminator!).ToList();
@@ -164,32 +259,35 @@ internal sealed class Variants
         var isOpenEnded =
             ApplicationTypes.IsFramework(declared)
             && (declared.IsInterface || declared == typeof(object))
-            && !CollectionShapes.IsList(declared);
+            && (shapes.IsFormat4 || !CollectionShapes.IsList(declared));
         return new(
             byType,
             named.Where(group => group.Count() == 1).ToDictionary(group => group.Key, group => group.First()),
             isOpenEnded || !subtypes.TrueForAll(byType.ContainsKey),
+            shapes.IsFormat4 ? subtypes.FindAll(type => type.ContainsGenericParameters) : [],
             ApplicationTypes.Generation
         );
 
-        void Add(Type type, object? discriminator) =>
-            byType.TryAdd(type, new(type, discriminator, ShapeFactory.OfInstance(type)));
+        void Add(Type type, object? discriminator) => byType.TryAdd(type, VariantOf(type, discriminator));
     }
+
+    private string NameOf(Type type) => shapes.IsFormat4 ? TypeNames.Stored(type) : TypeNames.StoredInFormat2(type);
 
     private IEnumerable<Type> Subtypes() =>
         declared == typeof(object) ? Scalars.Types.Concat(ObjectContainers)
-        : declared.IsArray ? CollectionShapes.Implementations(declared)
-        : declared.IsSealed || ShapeFactory.IsForeign(declared) ? []
-        : !declared.IsInterface || !ApplicationTypes.IsFramework(declared) ? ApplicationTypes.Subtypes(declared)
-        : CollectionShapes
-            .Implementations(declared)
+        : declared.IsArray ? shapes.Collections.Implementations(declared)
+        : declared.IsSealed || IsIndivisible ? []
+        : !declared.IsInterface || !ApplicationTypes.IsFramework(declared) ? ApplicationTypes.Subtypes(declared, shapes)
+        : shapes
+            .Collections.Implementations(declared)
             .Concat(Scalars.Types.Where(declared.IsAssignableFrom))
-            .Concat(declared.IsGenericType ? ApplicationTypes.Subtypes(declared) : []);
+            .Concat(declared.IsGenericType ? ApplicationTypes.Subtypes(declared, shapes) : []);
 
     private sealed record Table(
         Dictionary<Type, Variant> ByType,
         Dictionary<object, Variant> ByName,
         bool IsOpen,
+        List<Type> Generics,
         int Generation
     );
 }

@@ -4,7 +4,7 @@ using System.Reflection;
 namespace Mommie.Replication.Codecs.Shapes;
 
 /// <summary>
-/// The objects that the application's static readonly fields hold, directly or through readonly fields. A default such as
+/// For format 2: the objects that the application's static readonly fields hold, directly or through readonly fields. A default such as
 /// <c>static readonly string[] Roles</c> is shared by accident, and is encoded by value.
 /// </summary>
 internal static class StaticConstants
@@ -22,17 +22,15 @@ internal static class StaticConstants
 
     private static HashSet<object> Find(Type wanted)
     {
-        var mentioned = Mentioned(wanted).ToList();
+        var mentioned = ApplicationTypes.Mentioned(wanted).ToList();
         var fields = ApplicationTypes
-            .Near(mentioned)
+            .AssembliesNear(mentioned)
+            .SelectMany(ApplicationTypes.TypesIn)
             .Where(type => !type.ContainsGenericParameters && !type.Name.StartsWith('<'))
             .Concat(mentioned.Where(type => type.IsConstructedGenericType && !ApplicationTypes.IsFramework(type)))
             .SelectMany(StaticFields);
         return new(fields.SelectMany(field => Reached(field, null, wanted, 0)), ReferenceEqualityComparer.Instance);
     }
-
-    private static IEnumerable<Type> Mentioned(Type type) =>
-        type.IsArray ? Mentioned(type.GetElementType()!) : type.GenericTypeArguments.SelectMany(Mentioned).Append(type);
 
     private static IEnumerable<FieldInfo> StaticFields(Type type) =>
         type.GetFields(Declared | BindingFlags.Static).Where(field => field.IsInitOnly);

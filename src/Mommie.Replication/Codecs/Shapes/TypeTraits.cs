@@ -1,0 +1,86 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+
+namespace Mommie.Replication.Codecs.Shapes;
+
+/// <summary>What the declaration of a class or struct says, regardless of the types of its fields.</summary>
+internal static class TypeTraits
+{
+    private const BindingFlags Declared = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+
+    /// <summary>The first base class that belongs to the framework; the type itself if it does.</summary>
+    public static Type FrameworkBase(Type type) =>
+        ApplicationTypes.Bases(type).FirstOrDefault(ApplicationTypes.IsFramework) ?? typeof(object);
+
+    /// <summary>Whether a type's fields belong to the framework, which may change them or keep handles in them.</summary>
+    public static bool IsForeign(Type type) =>
+        type is { IsClass: true, IsArray: false }
+        && !Scalars.Contains(type)
+        && !typeof(ITuple).IsAssignableFrom(type)
+        && ShapeSet.Format2.Collections.Find(type) is null
+        && FrameworkBase(type) is var root
+        && root != typeof(object)
+        && (root == type || (StoredMember.AllFieldsOf(root).Any() && !CollectionShapes.CanBeBase(root)));
+
+    public static bool IsOpaque(Type type) =>
+        type.IsPrimitive
+        || type.IsDefined(typeof(InlineArrayAttribute))
+        || type.IsDefined(typeof(UnsafeValueTypeAttribute))
+        || StoredMember.FieldsOf(type).Any(field => field.FieldType.IsPointer || field.FieldType.IsFunctionPointer);
+
+    /// <summary>Whether no code can assign a field after construction. F# does not mark its immutable fields as readonly.</summary>
+    public static bool IsReadonly(Type type) =>
+        IsAlgebraic(type)
+            ? !type.GetProperties(Declared | BindingFlags.Instance).Any(property => property.CanWrite)
+            : StoredMember.Of(type).All(member => member.IsIgnored || member.Field!.IsInitOnly);
+
+    /// <summary>Whether both <c>Equals</c> and the language's equality operator compare contents.</summary>
+    public static bool HasValueEquality(Type type) =>
+        type.IsValueType
+        || (
+            ObjectComparer.OverridesEquals(type)
+            && (
+                IsStructural(type)
+                || ApplicationTypes
+                    .Bases(type)
+                    .Any(owner => owner.GetMember("op_Equality", Declared | BindingFlags.Static).Length > 0)
+            )
+        );
+
+    /// <summary>Whether its <c>Equals</c> may look deeper than the <c>Equals</c> of its fields.</summary>
+    public static bool HasOwnEquals(Type type) =>
+        !IsStructural(type)
+        && ApplicationTypes
+            .Bases(type)
+            .TakeWhile(owner => owner != typeof(object) && owner != typeof(ValueType))
+            .SelectMany(owner => owner.GetMember(nameof(Equals), Declared | BindingFlags.Instance))
+            .Any(method => !method.IsDefined(typeof(CompilerGeneratedAttribute)));
+
+    /// <summary>Whether a member is a private part of somebody else's library, whose names and invariants are unknown.</summary>
+    public static bool IsLibraryInternal(StoredMember member) =>
+        member.Field is { IsPublic: false, DeclaringType: { } owner } field
+        && !ApplicationTypes.IsOwned(owner)
+        && !IsStructural(owner)
+        && !(member.Property?.SetMethod is { IsPublic: true } && field.IsDefined(typeof(CompilerGeneratedAttribute)));
+
+    // Nothing but its parts: any values of those make a valid instance.
+    private static bool IsStructural(Type type) =>
+        IsAlgebraic(type)
+        || type == typeof(Index)
+        || type == typeof(Range)
+        || (
+            ApplicationTypes.IsFramework(type)
+            && (typeof(ITuple).IsAssignableFrom(type) || type.Name == typeof(KeyValuePair<,>).Name)
+        );
+
+    // An F# union or record, which have the source construct flags 1 and 2.
+    private static bool IsAlgebraic(Type type) =>
+        ApplicationTypes
+            .Bases(type)
+            .SelectMany(owner => owner.GetCustomAttributesData())
+            .Any(attribute =>
+                attribute.AttributeType.FullName == "Microsoft.FSharp.Core.CompilationMappingAttribute"
+                && attribute.ConstructorArguments is [{ Value: int flags }, ..]
+                && (flags & 31) is 1 or 2
+            );
+}
