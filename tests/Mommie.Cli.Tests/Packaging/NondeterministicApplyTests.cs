@@ -1,6 +1,3 @@
-using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp;
-using Microsoft.CodeAnalysis.Diagnostics;
 using Mommie.Analyzers;
 using Xunit;
 
@@ -9,7 +6,6 @@ namespace Mommie.Cli.Tests.Packaging;
 /// <summary>What the compiler says of a state machine that is not deterministic.</summary>
 public sealed class NondeterministicApplyTests
 {
-    // A line is expected to be reported exactly if it ends with a comment, whose text the message contains.
     private const string Source = """
         using System; using System.Collections.Generic; using System.Collections.Immutable; using System.IO; using System.Linq;
         using Mommie.Replication;
@@ -41,34 +37,6 @@ public sealed class NondeterministicApplyTests
         """;
 
     [Fact]
-    public async Task Hazards_that_Apply_reaches_are_warnings_even_if_warnings_are_errors()
-    {
-        var cancel = TestContext.Current.CancellationToken;
-        var references = Directory
-            .GetFiles(Path.GetDirectoryName(typeof(object).Assembly.Location)!, "System.*.dll")
-            .Concat([typeof(Replication.Codec).Assembly.Location, typeof(Runtime.Principal).Assembly.Location]);
-        var compilation = CSharpCompilation.Create(
-            "Shop",
-            [CSharpSyntaxTree.ParseText(Source, cancellationToken: cancel)],
-            references.Select(path => MetadataReference.CreateFromFile(path)),
-            new(
-                OutputKind.DynamicallyLinkedLibrary,
-                generalDiagnosticOption: ReportDiagnostic.Error,
-                specificDiagnosticOptions: [KeyValuePair.Create(NondeterministicApply.Code, ReportDiagnostic.Default)]
-            )
-        );
-        Assert.Empty(compilation.GetDiagnostics(cancel).Where(d => d.Severity == DiagnosticSeverity.Error));
-
-        var found = await compilation.WithAnalyzers([new NondeterministicApply()]).GetAnalyzerDiagnosticsAsync(cancel);
-        var byLine = found.ToLookup(d => d.Location.GetLineSpan().StartLinePosition.Line, d => d.GetMessage(null));
-        foreach (var (index, line) in Source.Split('\n').Index())
-        {
-            if (line.Split(" // ") is [_, var expected])
-                Assert.True(byLine[index].Any(message => message.Contains(expected)), line);
-            else
-                Assert.Empty(byLine[index]);
-        }
-
-        Assert.All(found, d => Assert.Equal(DiagnosticSeverity.Warning, d.Severity));
-    }
+    public Task Hazards_that_Apply_reaches_are_warnings_even_if_warnings_are_errors() =>
+        AnalyzedSource.ExpectWarningsAsync(Source, new NondeterministicApply(), NondeterministicApply.Code);
 }

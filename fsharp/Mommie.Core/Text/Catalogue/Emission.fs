@@ -88,6 +88,14 @@ let entries: CatalogueEntry list =
             "SCENARIO stale IN three { ...; r2.Extend WHERE a.prev == 1; }"
             "assertions.md, Generated tests"
         entry
+            "MOM5109"
+            "stored value is not plain"
+            "Replicas write such a value, read it back and compare it before they answer its command. That is safe, but \
+             slower than a plain value. This stays a warning under warnings-as-errors; set MommieVerifiedValues to error \
+             or none."
+            "<MommieVerifiedValues>none</MommieVerifiedValues>"
+            "replication.md, Types"
+        entry
             "MOM5201"
             "tla2tools.jar not found"
             "The tool tries --tla2tools, MOMMIE_TLA2TOOLS and ~/.mommie/tla2tools.jar. Get TLC 2.19 (release 1.7.4) \
