@@ -69,7 +69,14 @@ internal static class PlainTypes
 
     private static (string Reason, string Fix)? FrameworkObjection(INamedTypeSymbol type, bool isState) =>
         Keyed.Contains(type.Name)
-            ? (CanChange(type.TypeArguments[0]) ? ("has keys that can change", "use immutable keys") : null)
+            ? (
+                CanChange(type.TypeArguments[0])
+                    ? (
+                        "has keys that can change, or that are compared by reference",
+                        "use scalars, or immutable records of them, as keys"
+                    )
+                    : null
+            )
         : Listed.Contains(type.Name)
         || (!isState && PlainOutsideStates.Contains(type.Name))
         || (type.IsValueType && HasOnlyPublicFields(type))
@@ -84,9 +91,15 @@ internal static class PlainTypes
             .Any(field => field is { IsStatic: false, DeclaredAccessibility: Accessibility.Public });
 
     private static bool CanChange(ITypeSymbol key) =>
-        key.IsReferenceType
-        && (key.IsRecord || key.GetMembers(nameof(Equals)).Any())
-        && StoredFields(key).Any(field => !field.IsReadOnly);
+        key is IArrayTypeSymbol
+        || (
+            key is INamedTypeSymbol { TypeKind: TypeKind.Class } named
+            && !IsFramework(named)
+            && (
+                StoredFields(key).Any(field => !field.IsReadOnly)
+                || (!key.IsRecord && key.GetMembers("op_Equality").IsEmpty)
+            )
+        );
 
     private static IEnumerable<INamedTypeSymbol> Bases(ITypeSymbol type)
     {

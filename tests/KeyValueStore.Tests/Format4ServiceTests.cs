@@ -69,7 +69,7 @@ public sealed class Format4ServiceTests
             DirectReplica.Of(() => new Brittle(), log)
         );
         var total = 0;
-        foreach (var command in (int[])[1, 2, 3, 4, 5, 1000, 6, 7, 8, 9, -1000, 10])
+        foreach (var command in (int[])[1, 2, 3, 4, 5, 6, 1000, 6, 7, 8, 9, -1000, 10])
         {
             Call call = new(CallKind.VerifiedCommand, Codec.Json<int>().Encode(command));
             var expected = $"{total += command}";
@@ -77,8 +77,10 @@ public sealed class Format4ServiceTests
                 [steady, restarted],
                 replica => Assert.Equal(expected, Text(DirectReplica.Execute(replica, "c1", call)[0]))
             );
-            Assert.Equal(total >= 1000, steady.StateDigest() == 0);
             var snapshot = restarted.Snapshot();
+
+            // The steady replica's journal begins earlier, but PBFT needs equal checkpoints.
+            Assert.True(command < 8 || snapshot.Equals(steady.Snapshot()));
             restarted = DirectReplica.Of(() => new Brittle(), log);
             restarted.Restore(snapshot);
         }

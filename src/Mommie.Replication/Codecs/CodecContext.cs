@@ -30,6 +30,10 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
     /// <summary>The same for the command of a client that writes format 2.</summary>
     public static CodecContext ExactInput { get; } = new(ExactFormat) { IsInput = true };
 
+    /// <summary>The same for format 1.</summary>
+    public static CodecContext LegacyInput { get; } =
+        new(LegacyFormat) { Legacy = LegacyJson.Portable, IsInput = true };
+
     /// <summary>Format 1 for a client of a later service, whose replicas must agree in any time zone.</summary>
     public static CodecContext OfOldClient { get; } = new(LegacyFormat) { Legacy = LegacyJson.Portable };
 

@@ -16,6 +16,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
     private const int SamplePeriod = 1024;
 
     private static Shape<T>? exactShape;
+    private static bool? hasFSharpParts;
 
     private readonly Usage usage;
     private long encoded;
@@ -35,6 +36,9 @@ internal sealed class JsonCodec<T> : ICodec<T>
     public static bool MayRefuse => !ExactShape.IsTotal;
 
     private static Shape<T> ExactShape => exactShape ??= ShapeSet.Format2.Of<T>();
+
+    private static bool HasFSharpParts =>
+        hasFSharpParts ??= ExactShape.Reachable().Any(part => FSharpCollections.IsPart(part.Type));
 
     private static ConcurrentDictionary<Usage, string?> Costs { get; } = new();
 
@@ -63,6 +67,18 @@ internal sealed class JsonCodec<T> : ICodec<T>
     public T Decode(ReadOnlySpan<byte> bytes, HeldObjects? held)
     {
         var context = CodecContext.Current ?? CodecContext.Latest;
+        var value = Decode(bytes, held, context);
+
+        // System.Text.Json has none of the checks on input, and format 2 fills the fields of F#'s collections.
+        return
+            context is { IsInput: true, IsFormat4: false }
+            && (context.IsLegacy || bytes is [LegacyMark, ..] || HasFSharpParts)
+            ? VerifyingJson<T>.Decode(VerifyingJson<T>.Encode(value, Usage.Command), Usage.Command)
+            : value;
+    }
+
+    private T Decode(ReadOnlySpan<byte> bytes, HeldObjects? held, CodecContext context)
+    {
         context.Migrated += context.IsMigrating ? 1 : 0;
         if (context.IsLegacy || context.OldFormat == CodecContext.LegacyFormat)
         {

@@ -20,13 +20,17 @@ internal sealed class StateCodec<T>(object machine)
     /// </summary>
     public static T Detached(T state)
     {
-        if (!IsFormat4 || typeof(T).IsValueType || state is null)
-        {
-            return state;
-        }
-
-        var statics = VerifyingJson<T>.Shapes.Statics.ForState(VerifyingJson<T>.Shape, null);
-        if (statics.Find(state) is null || !IsTemplate(state.GetType()))
+        // Also in format 3, whose commands may change static objects before the upgrade.
+        var statics = CodecContext.Current is { IsLegacy: true }
+            ? null
+            : VerifyingJson<T>.Shapes.Statics.ForState(VerifyingJson<T>.Shape, null);
+        if (
+            !IsFormat4
+            || typeof(T).IsValueType
+            || state is null
+            || statics!.Find(state) is null
+            || !IsTemplate(state.GetType())
+        )
         {
             return state;
         }

@@ -70,6 +70,7 @@ internal sealed class CommandExecutor<TCommand, TResult>(
     private static CodecContext? FormatOf(Call call, bool isInput) =>
         (call.Kind, CodecContext.Current) switch
         {
+            (CallKind.Command, { IsFormat4: true }) when isInput => CodecContext.LegacyInput,
             (CallKind.Command, { IsLegacy: false }) => CodecContext.OfOldClient,
             (CallKind.ExactCommand, { IsFormat4: true }) => isInput ? CodecContext.ExactInput : CodecContext.Exact,
             (_, { IsFormat4: true }) when isInput => CodecContext.Input,

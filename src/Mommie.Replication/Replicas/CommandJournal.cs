@@ -20,30 +20,29 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
     private const int BytesPerStateByte = 8;
     private const int PageBytes = 1 << 20;
 
-    // A check also normalises the state, so a replay repeats it at the same points.
+    // Ends the commands that were checked together. A check also normalises the state, so a replay repeats it there.
     private static readonly Call Checked = new(CallKind.Ping, default);
 
     private readonly List<Call> entries = [];
     private IReadOnlyList<Page>? start;
-    private IReadOnlyList<Page>? latest;
     private int startVersion = 1;
     private int version = 1;
     private int committed;
     private long room;
 
-    private bool IsCommitted => state is null || entries.Count == committed;
+    /// <summary>Whether no state since the journal's start has had a snapshot.</summary>
+    public bool IsStandingIn { get; private set; }
 
-    /// <summary>Notes a snapshot of the present state.</summary>
-    public void Note(IReadOnlyList<Page> snapshot) => latest = snapshot;
+    private bool IsCommitted => entries.Count == committed;
 
-    /// <summary>Begins again from the snapshot that was noted last, unless a command has followed it.</summary>
-    public void Rebase()
+    /// <summary>Begins again from a snapshot of the present state, if there is one.</summary>
+    public void Rebase(IReadOnlyList<Page>? snapshot)
     {
-        if (latest is not null)
+        if (snapshot is not null)
         {
             entries.Clear();
-            (start, startVersion, committed) = (latest, version, 0);
-            var size = latest.Sum(page => (long)page.Bytes.Length);
+            (start, startVersion, committed, IsStandingIn) = (snapshot, version, 0, false);
+            var size = snapshot.Sum(page => (long)page.Bytes.Length);
             room = Math.Max(MinBytes, Math.Min(BytesPerStateByte * size, size + MaxSpareBytes));
         }
     }
@@ -51,9 +50,9 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
     public void UseVersion(int target)
     {
         machine.UseVersion(version = target);
-        latest = null;
         entries.Add(Call.Of(CallKind.Upgrade, target));
         committed = entries.Count;
+        Recover();
     }
 
     public Answer Apply(Call call)
@@ -63,7 +62,6 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
             TryRebase();
         }
 
-        latest = null;
         entries.Add(call);
         room -= call.Size;
         return machine.Apply(call);
@@ -77,10 +75,11 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
         {
             if (!IsCommitted)
             {
-                latest = state!.Check();
+                var verified = state?.Check();
                 entries.Add(Checked);
                 committed = entries.Count;
-                Rebase();
+                Rebase(verified);
+                Recover();
             }
 
             return null;
@@ -97,6 +96,11 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
     /// <summary>The pages from which <see cref="Restore"/> reaches the present state; null if there has been no snapshot.</summary>
     public IReadOnlyList<Page>? Encode()
     {
+        if (start is not null && !IsStandingIn)
+        {
+            StartAtLastSnapshot();
+        }
+
         var bytes = new ArrayBufferWriter<byte>();
         bytes.WriteInt32(startVersion);
         foreach (var entry in entries)
@@ -116,8 +120,8 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
     {
         var parts = Pages.Split(pages);
         var cursor = new ByteCursor(Pages.Concatenate(parts[1]));
-        (latest, version) = (parts[0], cursor.ReadInt32());
-        Rebase();
+        version = cursor.ReadInt32();
+        Rebase(parts[0]);
         while (!cursor.IsAtEnd)
         {
             entries.Add(new((CallKind)cursor.ReadByte(), cursor.ReadBlock()));
@@ -125,6 +129,42 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
 
         committed = entries.Count;
         Replay(restore);
+        IsStandingIn = true;
+    }
+
+    // PBFT compares snapshots, but each replica's journal began where it chose, or at its restart. They all know the last state that has
+    // a snapshot, since it is no earlier than any of those.
+    private void StartAtLastSnapshot()
+    {
+        var (last, lastVersion, count) = (start, startVersion, 0);
+        Replay(atCommit: done =>
+            (last, lastVersion, count) = TrySnapshot() is { } pages
+                ? (pages, version, done)
+                : (last, lastVersion, count)
+        );
+        entries.RemoveRange(0, count);
+        (start, startVersion, committed, IsStandingIn) = (last, lastVersion, committed - count, true);
+    }
+
+    // Keeps the journal at the last state that has a snapshot.
+    private void Recover()
+    {
+        if (IsStandingIn)
+        {
+            Rebase(TrySnapshot());
+        }
+    }
+
+    private IReadOnlyList<Page>? TrySnapshot()
+    {
+        try
+        {
+            return machine.Snapshot();
+        }
+        catch (Exception e) when (!MachineFaults.Includes(e))
+        {
+            return null;
+        }
     }
 
     private void TryRebase()
@@ -132,8 +172,7 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
         try
         {
             // The initial state is normalised like any later one, since another replica may have restored it.
-            latest = (start is null ? state?.Check() : null) ?? machine.Snapshot();
-            Rebase();
+            Rebase((start is null ? state?.Check() : null) ?? machine.Snapshot());
         }
         catch (Exception e) when (!MachineFaults.Includes(e) && (start is not null || state is null))
         {
@@ -142,12 +181,11 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
         }
     }
 
-    private void Replay(Action<IReadOnlyList<Page>>? restore = null)
+    private void Replay(Action<IReadOnlyList<Page>>? restore = null, Action<int>? atCommit = null)
     {
         machine.UseVersion(version = startVersion);
         (restore ?? machine.Restore)(start!);
-        latest = null;
-        foreach (var entry in entries)
+        foreach (var (index, entry) in entries.Index())
         {
             switch (entry.Kind)
             {
@@ -159,8 +197,10 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
                     break;
                 default:
                     machine.Apply(entry);
-                    break;
+                    continue;
             }
+
+            atCommit?.Invoke(index + 1);
         }
     }
 }

@@ -15,7 +15,6 @@ internal sealed class MachineRunner
     private readonly HashSet<string> costs = [];
     private CodecContext context;
     private CommandJournal? journal;
-    private bool isFailing;
 
     /// <param name="create">Constructs the state machine, which may fill dictionaries.</param>
     /// <param name="format">The format in which the service starts.</param>
@@ -52,13 +51,7 @@ internal sealed class MachineRunner
     {
         using var scope = Enter();
         var pages = machine.Snapshot();
-        journal?.Note(pages);
-        isFailing = false;
-        if (!context.IsFormat4)
-        {
-            journal?.Rebase();
-        }
-
+        journal?.Rebase(pages);
         return pages;
     }
 
@@ -72,29 +65,23 @@ internal sealed class MachineRunner
         {
             return new(Snapshot(), IsJournal: false);
         }
-        catch (Exception e) when (context.IsFormat4 && journal?.Encode() is { } pages)
+        catch (Exception e) when (context.IsFormat4)
         {
             using var scope = Enter();
-            if (MachineFaults.Includes(e))
+            var isNew = !journal!.IsStandingIn;
+            if (MachineFaults.Includes(e) || journal.Encode() is not { } pages)
             {
                 throw;
             }
 
-            if (!isFailing)
+            if (isNew)
             {
-                isFailing = true;
                 ReplicationLog.Journaling(logger, node, e.Message.TrimEnd('.'), e);
             }
 
             return new(pages, IsJournal: true);
         }
     }
-
-    /// <summary>
-    /// Lets the journal begin at the last snapshot. All replicas call this at the same positions, so that their journals agree: PBFT
-    /// compares snapshots.
-    /// </summary>
-    public void Anchor() => journal?.Rebase();
 
     public void Restore(MachinePages snapshot, int format, int version)
     {
@@ -111,8 +98,7 @@ internal sealed class MachineRunner
         Restore(snapshot.Pages, context.Restoring());
         if (context.IsFormat4)
         {
-            journal!.Note(snapshot.Pages);
-            journal.Rebase();
+            journal!.Rebase(snapshot.Pages);
         }
     }
 

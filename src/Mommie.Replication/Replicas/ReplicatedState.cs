@@ -81,11 +81,6 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         // Often at first, so that a non-deterministic state machine shows in development; rarely later, when it costs more.
         var isSampled = long.IsPow2(Position) || Position % StateDigestPeriod == 0;
         var result = AnswerBatch.Of(Position, isSampled ? StateDigest() : 0, answers);
-        if (isSampled)
-        {
-            machine.Anchor();
-        }
-
         reports.Observe(machine.IsLegacy ? result.Outcome : default);
         return result.Encode();
     }
@@ -167,10 +162,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     {
         try
         {
-            // A journal begins where its replica last restarted, if that is later than the others' anchor.
-            LoadOrigin();
-            var parts = Parts(Epoch?.Snapshot() ?? []);
-            return parts.Header.IsJournal ? 0 : BinaryPrimitives.ReadInt64LittleEndian(parts.Combine().Root.Span);
+            return BinaryPrimitives.ReadInt64LittleEndian(Snapshot().Root.Span);
         }
         catch (Exception e) when (!MachineFaults.Includes(e))
         {
@@ -184,9 +176,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
             ? [.. call.Payload.ToArray().Chunk(sizeof(long)).Select(b => BinaryPrimitives.ReadInt64LittleEndian(b))]
             : [];
 
-    private PagedValue Capture(IReadOnlyList<Page> epoch) => Parts(epoch).Combine();
-
-    private ServiceSnapshot Parts(IReadOnlyList<Page> epoch)
+    private PagedValue Capture(IReadOnlyList<Page> epoch)
     {
         var isStaging = Epoch?.Staged is not null;
         var own = isStaging ? new([], IsJournal: false) : machine.Capture();
@@ -200,7 +190,13 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         {
             IsJournal = own.IsJournal,
         };
-        return new(header, own.Pages, pinned?.Pages ?? [], Epoch is null ? null : Sessions.Snapshot(), epoch);
+        return new ServiceSnapshot(
+            header,
+            own.Pages,
+            pinned?.Pages ?? [],
+            Epoch is null ? null : Sessions.Snapshot(),
+            epoch
+        ).Combine();
     }
 
     private void RestoreLibrary(ServiceSnapshot parts)

@@ -138,6 +138,16 @@ public sealed class Format4Tests
     }
 
     [Fact]
+    public void A_machine_that_keeps_its_initial_state_in_a_field_gets_its_new_parts_back()
+    {
+        var (live, restored) = (new Carts([new()]), new Carts([new()]));
+        live.Snapshot();
+        live.Apply(0);
+        restored.Restore(live.Snapshot());
+        Assert.Equal(new PagedValue(live.Snapshot()), new PagedValue(restored.Snapshot()));
+    }
+
+    [Fact]
     public void Replicas_in_one_process_do_not_share_a_static_initial_state()
     {
         var (one, other) = (new Holder<Ledger>(Ledger.Initial), new Holder<Ledger>(Ledger.Initial));
@@ -195,6 +205,38 @@ public sealed class Format4Tests
             Assert.ThrowsAny<NotSupportedException>(() => commands.Decode("""{"Name":" a"}"""u8)).Message
         );
         Assert.Equal(500, new JsonCodec<Price>(Usage.Command).Decode("""{"Amount":500}"""u8).Amount);
+    }
+
+    [Fact]
+    public void A_command_passes_the_public_constructor_only_with_its_own_arguments()
+    {
+        Assert.Throws<ArgumentOutOfRangeException>(() =>
+            new JsonCodec<Payment>(Usage.Command).Decode("""{"Amount":-5,"Tags":[]}"""u8)
+        );
+        Assert.Equal("b", new JsonCodec<Invite>(Usage.Command).Decode("""{"Domain":"b"}"""u8).Domain);
+    }
+
+    [Fact]
+    public void The_encodings_of_older_callers_get_the_same_checks()
+    {
+        using var scope = CodecContext.ExactInput.Enter();
+        Assert.Throws<ArgumentOutOfRangeException>(() =>
+            new JsonCodec<Quantity>(Usage.Command).Decode(""" {"Value":-5}"""u8).Value
+        );
+    }
+
+    [Fact]
+    public void A_command_cannot_flood_a_set_with_one_hash_code()
+    {
+        var bytes = Codec
+            .Json<HashSet<long>>()
+            .Encode([.. Enumerable.Range(0, 300).Select(i => ((long)i << 32) | (uint)i)]);
+        Assert.Contains(
+            "one hash code",
+            Assert
+                .ThrowsAny<NotSupportedException>(() => new JsonCodec<HashSet<long>>(Usage.Command).Decode(bytes))
+                .Message
+        );
     }
 
     [Fact]
@@ -298,6 +340,42 @@ public sealed class Format4Tests
         private Plan(string[] features) => Features = features;
 
         public string[] Features { get; }
+    }
+
+    private sealed class Cart
+    {
+        public List<int> Items { get; set; } = [];
+    }
+
+    private sealed class Carts(Cart[] initial) : StateMachine<Cart[], int, int>(initial)
+    {
+        private readonly Cart[] carts = initial;
+
+        public override int Apply(int command) => (carts[0].Items = []).Count;
+    }
+
+    private readonly record struct Quantity
+    {
+        public Quantity(int value) => Value = value > 0 ? value : throw new ArgumentOutOfRangeException(nameof(value));
+
+        public int Value { get; init; }
+    }
+
+    private sealed class Payment
+    {
+        public Payment(int amount, string[] tags) =>
+            (Amount, Tags) = (amount > 0 ? amount : throw new ArgumentOutOfRangeException(nameof(amount)), tags);
+
+        private Payment() => Tags = [];
+
+        public int Amount { get; }
+
+        public IReadOnlyList<string> Tags { get; }
+    }
+
+    private sealed class Invite(string email)
+    {
+        public string Domain { get; } = email.Split('@')[1];
     }
 
     private sealed class Defaults() : StateMachine<List<List<int>>, int, int>([])

@@ -84,6 +84,50 @@ internal sealed record TypeTemplate(
             "static class Tags# { public static List<int> None { get; } = []; }"
         ),
         new(
+            "static of a generic base",
+            "Maybe#<int>",
+            "n % 2 == 0 ? Maybe#<int>.None : new Maybe#<int>.Nothing()",
+            "(v == Maybe#<int>.None).ToString()",
+            Declarations: "abstract class Maybe#<T> { public static readonly Maybe#<T> None = new Nothing(); public sealed class Nothing : Maybe#<T>; }"
+        ),
+        new(
+            "enumeration with code",
+            "Op#",
+            "Op#.Twice",
+            "v.Run(2) + v.Kind.Name + (v == Op#.Twice)",
+            Declarations: "sealed record Op#(Func<int, int> Run, Type Kind) { public static readonly Op# Twice = new(x => 2 * x, typeof(int)); }"
+        ),
+        new(
+            "static wrapper",
+            "ReadOnlyCollection<string>",
+            "Names#.All.Value",
+            "string.Concat(v)",
+            Declarations: "static class Names# { public static readonly Lazy<ReadOnlyCollection<string>> All = new(() => new List<string> { \"a\" }.AsReadOnly()); }"
+        ),
+        new(
+            "constructor with an effect",
+            "List<Line#>",
+            "[]",
+            "v.Count.ToString()",
+            "_ = new Line#(v); return v;",
+            """
+            sealed class Line#
+            {
+                public Line#(List<Line#> order) => (Order = order).Add(this);
+                public List<Line#> Order { get; }
+                [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public ImmutableArray<int> Extra { get; set; }
+            }
+            """
+        ),
+        new(
+            "set of equal objects",
+            "Hall#",
+            "new()",
+            "v.Free.Count + \"\" + v.All.Count(v.Free.Contains)",
+            "v.All.Add(new()); v.Free.Add(v.All[^1]); v.Free.Remove(v.All[n % v.All.Count]); v.Free.Add(v.All[0]); return v;",
+            "sealed class Seat#; sealed class Hall# { public HashSet<Seat#> Free = []; public List<Seat#> All = []; }"
+        ),
+        new(
             "overriding collection",
             "Distinct#",
             "[\"a\"]",
@@ -249,6 +293,15 @@ internal sealed record TypeTemplate(
                 public int Total { get; private set; }
             }
             """
+        ),
+        View(
+            "covariant view",
+            "List<List<int>>",
+            "IReadOnlyList<IReadOnlyList<int>>",
+            "new()",
+            "all",
+            "v.Shown.Count",
+            "v.All.Add([]);"
         ),
         View("Memory", "int[]", "Memory<int>", "new int[1]", "all", "v.Shown.Span[0]", "v.All[0]++;"),
         View(

@@ -20,7 +20,7 @@ public sealed class VerifiedValuesTests
             public ObservableCollection<int> Prices { get; } = []; // Shelf.Prices holds a value of type ObservableCollection
             public Dictionary<string, Tags> Tags { get; } = []; // subclass of List
             public HashSet<Counter> Counters { get; } = []; // keys that can change
-            public HashSet<Shelf> Neighbours { get; } = [];
+            public HashSet<Shelf> Neighbours { get; } = []; // compared by reference
             public JsonElement Extra { get; set; } // the whole state after each batch
             [JsonIgnore] public Random Cache { get; } = new(1);
             [JsonConverter(typeof(JsonStringEnumConverter))] public DayOfWeek Day { get; set; }

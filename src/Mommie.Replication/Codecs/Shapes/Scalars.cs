@@ -148,8 +148,6 @@ internal static class Scalars
 
         public override bool IsMutable => HasIdentity || (audit is not null && !typeof(T).IsEnum);
 
-        public override IEnumerable<Shape>? HashedParts => IsMutable ? null : [];
-
         public override void Write(ValueWriter writer, T value)
         {
             if (typeof(T) == typeof(JsonElement) && value is JsonElement { ValueKind: JsonValueKind.Undefined })
@@ -274,8 +272,6 @@ internal static class Scalars
 
         public override bool IsMutable => isMutable;
 
-        public override IEnumerable<Shape>? HashedParts => isMutable ? null : [];
-
         public override void Write(ValueWriter writer, T value) => text.Write(writer, print(value));
 
         public override T Read(ref Utf8JsonReader json, ValueReader reader) =>
@@ -298,6 +294,18 @@ internal sealed class NullableShape<T>(ShapeSet shapes) : Shape<T?>
     {
         if (value is { } present)
         {
+            if (
+                typeof(T) == typeof(JsonElement)
+                && shapes.IsFormat4
+                && present is JsonElement { ValueKind: JsonValueKind.Null }
+            )
+            {
+                throw writer.Refuse(
+                    "is a nullable JsonElement that holds a JSON null",
+                    "set it to null, or make it not nullable"
+                );
+            }
+
             Present.Write(writer, present);
         }
         else

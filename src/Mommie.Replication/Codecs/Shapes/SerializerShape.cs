@@ -24,8 +24,6 @@ internal sealed class SerializerShape<T>(ShapeSet shapes, LegacyJson serializer,
 
     public override bool IsMutable => fallback is null;
 
-    public override IEnumerable<Shape>? HashedParts => fallback is null && HasValueEquality ? null : Parts;
-
     private Audit Serialized => field ??= Audits.Serialized(typeof(T), hasConverter: fallback is not null);
 
     public override void Write(ValueWriter writer, T value)
@@ -67,6 +65,12 @@ internal sealed class SerializerShape<T>(ShapeSet shapes, LegacyJson serializer,
 
         var value = ((Shape<T>)fallback.Value).Read(ref json, reader);
         ValueReader.ReadEndOfObject(ref json);
+        if (reader.Coding.IsGuarded)
+        {
+            // The converter's exceptions reject the input, as if it had read it.
+            serializer.Decode<T>(serializer.Encode(value));
+        }
+
         return value;
     }
 }

@@ -40,17 +40,12 @@ internal abstract class Shape
     /// <summary>Whether <c>Equals</c> and <c>==</c> compare the parts of two instances.</summary>
     public virtual bool ComparesParts => true;
 
-    /// <summary>The parts that its hash code depends on; null if that may change, or differ in a copy of two equal values.</summary>
-    public virtual IEnumerable<Shape>? HashedParts => Parts;
-
     /// <summary>Whether every value can be written as it is.</summary>
     public bool IsTotal => isTotal ??= !Reaches(shape => shape.NeedsVisit);
 
     /// <summary>Whether a value can contain another of this shape.</summary>
     public bool IsRecursive =>
-        isRecursive ??=
-            Explore(Parts, shape => shape.Parts) is var all
-            && (HasUnknownParts || IsEndless(all) || all.Contains(this));
+        isRecursive ??= Explore(Parts) is var all && (HasUnknownParts || IsEndless(all) || all.Contains(this));
 
     /// <summary>Whether a value can contain a cycle.</summary>
     public bool MayHaveCycle => mayHaveCycle ??= Reaches(shape => shape.IsRecursive);
@@ -58,14 +53,8 @@ internal abstract class Shape
     /// <summary>Whether neither a value nor any of its parts can change.</summary>
     public bool IsImmutable => isImmutable ??= !Reaches(shape => shape.IsMutable);
 
-    /// <summary>Whether a set of its values finds the same ones after any command or restore.</summary>
-    public bool HasStableHash =>
-        Explore([this], shape => shape.HashedParts ?? []) is var all
-        && !IsEndless(all)
-        && all.All(shape => shape.HashedParts is not null);
-
     /// <summary>Itself and its parts at any depth.</summary>
-    public HashSet<Shape> Reachable() => Explore([this], shape => shape.Parts);
+    public HashSet<Shape> Reachable() => Explore([this]);
 
     /// <summary>Whether it or a part at any depth may meet a condition.</summary>
     public bool Reaches(Func<Shape, bool> condition) =>
@@ -78,13 +67,13 @@ internal abstract class Shape
     private static bool IsEndless(HashSet<Shape> reached) =>
         reached.Count >= MaxReachable || reached.Any(shape => shape.HasUnknownParts);
 
-    private static HashSet<Shape> Explore(IEnumerable<Shape> roots, Func<Shape, IEnumerable<Shape>> next)
+    private static HashSet<Shape> Explore(IEnumerable<Shape> roots)
     {
         var reached = new HashSet<Shape>();
         var pending = new Queue<Shape>(roots);
         while (reached.Count < MaxReachable && pending.TryDequeue(out var shape))
         {
-            foreach (var part in reached.Add(shape) ? next(shape) : [])
+            foreach (var part in reached.Add(shape) ? shape.Parts : [])
             {
                 pending.Enqueue(part);
             }
@@ -112,6 +101,9 @@ internal abstract class Shape<T> : Shape
 /// <summary>A shape that is written as a JSON object, to which a type discriminator can be prepended.</summary>
 internal interface IMemberwiseShape
 {
+    /// <summary>Whether nothing in an instance can change, so that the name of a static one describes it.</summary>
+    bool IsConstant { get; }
+
     void WriteMembers(ValueWriter writer, object value);
 
     /// <summary>Reads the remaining members, and the end of the object.</summary>

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
 
 namespace Mommie.Replication.Codecs.Shapes;
 
@@ -21,6 +22,13 @@ internal static class TypeTraits
         && FrameworkBase(type) is var root
         && root != typeof(object)
         && (root == type || (StoredMember.AllFieldsOf(root).Any() && !CollectionShapes.CanBeBase(root)));
+
+    /// <summary>Whether a type's instances cannot be stored, but cannot change either.</summary>
+    public static bool IsCode(Type type) =>
+        type.IsAssignableTo(typeof(Delegate))
+        || type == typeof(Type)
+        || type == typeof(Regex)
+        || type == typeof(TimeZoneInfo);
 
     public static bool IsOpaque(Type type) =>
         type.IsPrimitive

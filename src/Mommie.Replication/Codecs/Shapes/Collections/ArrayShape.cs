@@ -13,9 +13,6 @@ internal sealed class ArrayShape<T>(ShapeSet shapes) : Shape<T[]>
 
     public override bool IsMutable => true;
 
-    // Empty ones have no identity.
-    public override IEnumerable<Shape>? HashedParts => null;
-
     public override void Write(ValueWriter writer, T[] value)
     {
         writer.Enter();
@@ -71,9 +68,6 @@ internal sealed class MatrixShape<TArray, T>(ShapeSet shapes) : Shape<TArray>
     public override bool HasIdentity => true;
 
     public override bool IsMutable => true;
-
-    // Empty ones have no identity.
-    public override IEnumerable<Shape>? HashedParts => null;
 
     public override void Write(ValueWriter writer, TArray value)
     {

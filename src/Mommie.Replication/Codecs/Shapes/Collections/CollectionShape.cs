@@ -24,10 +24,12 @@ internal sealed record ComparerSlot<TCollection>(
 
     public Shape Shape { get; } = Shapes.OfVariable(Type);
 
-    /// <summary>Whether the collection finds the same keys after any command or restore.</summary>
+    public bool IsHashing => Type.GetGenericTypeDefinition() == typeof(IEqualityComparer<>);
+
+    /// <summary>Whether the keys cannot change, and equal encodings mean equal keys, so that the order of encodings is total.</summary>
     public bool HasStableKeys =>
         Shapes.OfVariable(Type.GenericTypeArguments[0]) is var key
-        && (Type.GetGenericTypeDefinition() == typeof(IComparer<>) ? key.IsImmutable : key.HasStableHash);
+        && (!IsHashing ? key.IsImmutable : !key.Reaches(part => part.IsMutable || !part.ComparesParts));
 }
 
 /// <summary>A collection of the framework: its items, inside an object with its comparers unless those are the default ones.</summary>
@@ -62,7 +64,10 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
                 () =>
                     !items.Shapes.IsFormat4
                         ? null
-                        : OwnAudit ?? (Comparers is [{ HasStableKeys: false }, ..] ? Audits.UnstableKeys : null),
+                        : OwnAudit
+                            ?? (
+                                Comparers is [{ HasStableKeys: false }, ..] ? Audits.UnstableKeys(FindsItsItems) : null
+                            ),
                 LazyThreadSafetyMode.PublicationOnly
             )
         ).Value;
@@ -72,11 +77,6 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
     public override bool IsMutable => Fill is not null || OwnAudit is not null;
 
     public override bool ComparesParts => IsStructural;
-
-    public override IEnumerable<Shape>? HashedParts =>
-        IsStructural ? items.Parts
-        : HasIdentity ? []
-        : null;
 
     public override void Write(ValueWriter writer, TCollection value)
     {
@@ -127,6 +127,25 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
         Fill!((TCollection)instance, [.. source.Cast<TItem>()]);
     }
 
+    // An immutable set in a cycle is built before its items are complete.
+    private static bool FindsItsItems(object copy) => copy is not ICollection<TItem> all || all.All(all.Contains);
+
+    // Items with one hash code take quadratic time to insert. Chance never gives so many, so replicas agree although hash codes vary.
+    private void RefuseCollisions(List<TItem> all)
+    {
+        const int MostAlike = 256;
+        if (
+            all.Count > MostAlike
+            && Comparers is [{ IsHashing: true }, ..]
+            && all.CountBy(items.HashOf).Any(alike => alike.Value > MostAlike)
+        )
+        {
+            throw new UnsupportedValueException(
+                $"a command's {TypeNames.Short(typeof(TCollection))} has more than {MostAlike} keys with one hash code"
+            );
+        }
+    }
+
     private static UnsupportedValueException ChosenComparer() =>
         new(
             $"a command's {TypeNames.Short(typeof(TCollection))} must have the default comparer, or an ordinal or invariant StringComparer"
@@ -175,6 +194,11 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
         }
 
         var all = items.Read(ref json, reader);
+        if (reader.Coding.IsGuarded)
+        {
+            RefuseCollisions(all);
+        }
+
         if (isWrapped)
         {
             ValueReader.ReadEndOfObject(ref json);
@@ -253,8 +277,6 @@ internal sealed class WrapperShape<TWrapper, TInner>(
     public override IEnumerable<Shape> Parts => [contents];
 
     public override bool NeedsVisit => shapes.IsFormat4;
-
-    public override IEnumerable<Shape>? HashedParts => null;
 
     private Shape<TInner> Inner => field ??= shapes.Of<TInner>();
 

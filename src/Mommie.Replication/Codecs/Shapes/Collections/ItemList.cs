@@ -42,6 +42,9 @@ internal class ItemList<T>(ShapeSet shapes, bool isUnordered)
         }
     }
 
+    /// <summary>The hash code of an item, or of an entry's key.</summary>
+    public virtual int HashOf(T item) => item?.GetHashCode() ?? 0;
+
     public virtual List<T> Read(ref Utf8JsonReader json, ValueReader reader)
     {
         ValueReader.Expect(in json, JsonTokenType.StartArray);
@@ -118,6 +121,8 @@ internal sealed class EntryList<TKey, TValue>(ShapeSet shapes, bool isUnordered)
     private bool IsOrderedByKeys =>
         isOrderedByKeys ??=
             Names is not null || (Shapes.IsFormat4 && !Key.Reaches(part => part.IsMutable || !part.ComparesParts));
+
+    public override int HashOf(KeyValuePair<TKey, TValue> item) => item.Key?.GetHashCode() ?? 0;
 
     public override List<KeyValuePair<TKey, TValue>> Read(ref Utf8JsonReader json, ValueReader reader)
     {

@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Reflection;
 
 namespace Mommie.Replication.Codecs.Shapes;
@@ -7,7 +8,11 @@ internal sealed class InputConstructor<T>
 {
     private const byte LoadArgument0 = 0x02;
     private const byte LoadArgumentByIndex = 0x0E;
+    private const byte Duplicate = 0x25;
+    private const byte CallVirtual = 0x6F;
+    private const byte Throw = 0x7A;
     private const byte StoreField = 0x7D;
+    private const byte MemberReference = 0x0A;
 
     private readonly ShapeSet shapes;
     private readonly MemberAccess<T>[] members;
@@ -19,15 +24,19 @@ internal sealed class InputConstructor<T>
         this.shapes = shapes;
         members = Array.FindAll(layout.Members, one => one.Member.Field is not null);
 
-        // The fields of FSharp.Core's collections in format 2 are checked by casts.
+        // FSharp.Core's collections in format 2 are built again from their items, before the command is used.
+        var constructors = FSharpCollections.IsPart(typeof(T))
+            ? []
+            : typeof(T).GetConstructors().OrderBy(one => one.MetadataToken).ToList();
         isLibrary =
             Array.Exists(members, one => TypeTraits.IsLibraryInternal(one.Member))
             && !FSharpCollections.IsPart(typeof(T));
-        ConstructorInfo[] constructors =
-            isLibrary ? [.. typeof(T).GetConstructors().OrderBy(one => one.MetadataToken)]
-            : layout.Constructor is { IsPublic: true } chosen && chosen.GetParameters().Length > 0 ? [chosen]
-            : [];
-        bindings = [.. constructors.Select(Bind).OfType<Binding>()];
+        var bound = constructors.Select(Bind).OfType<Binding>();
+        bindings =
+            isLibrary ? [.. bound]
+            : layout.Constructor is { IsPublic: true } chosen
+                ? [.. bound.Where(one => one.Constructor == chosen && one.Sources.Length > 0)]
+            : [.. bound.Where(one => one.Sources.Length > 0).OrderByDescending(one => one.Sources.Length).Take(1)];
     }
 
     /// <summary>The value to use. A library's private fields are never filled from input, so that is one which a public constructor has made.</summary>
@@ -44,14 +53,14 @@ internal sealed class InputConstructor<T>
             return Rebuild(value!);
         }
 
-        if (
-            bindings is [var binding]
-            && Construct(binding, value!) is var made
-            && Array.Find(binding.Fixed, one => !AreEqual(one, value!, made)) is { } changed
-        )
+        if (bindings is [var binding] && Construct(binding, value!) is var made)
         {
             // A constructor that converts its argument, such as from euros to cents, says nothing about the stored value.
-            if (AreEqual(changed, made, Construct(binding, made)))
+            foreach (
+                var changed in binding.Fixed.Where(one =>
+                    !AreEqual(one, value!, made) && AreEqual(one, made, Construct(binding, made))
+                )
+            )
             {
                 throw Refusal(
                     $"has a {changed.Member.SourceName} that its constructor would change",
@@ -66,23 +75,52 @@ internal sealed class InputConstructor<T>
     private static UnsupportedValueException Refusal(string reason, string fix) =>
         new($"a command's {TypeNames.Short(typeof(T))} {reason}: {fix}");
 
-    private static object Construct(Binding binding, object source) =>
-        binding.Constructor.Invoke(
-            BindingFlags.DoNotWrapExceptions,
-            null,
-            Array.ConvertAll(
-                binding.Sources,
-                one => one.Member is { } member ? member.Member.Field!.GetValue(source) : one.Default
-            ),
-            null
-        );
+    private static object Construct(Binding binding, object source)
+    {
+        var arguments = new object?[binding.Sources.Length];
+        foreach (var (i, (member, fallback, arrayOf)) in binding.Sources.Index())
+        {
+            arguments[i] = member is null ? fallback : member.Member.Field!.GetValue(source);
+            if (arrayOf is not null && arguments[i] is IEnumerable items)
+            {
+                arguments[i] = new ArrayList(items.Cast<object?>().ToList()).ToArray(arrayOf);
+            }
+        }
 
-    private static bool StoresDirectly(ParameterInfo parameter, FieldInfo field)
+        return binding.Constructor.Invoke(BindingFlags.DoNotWrapExceptions, null, arguments, null);
+    }
+
+    // Whether the field gets the argument itself, or a normal form of it, perhaps after a test that throws.
+    private static bool Stores(ParameterInfo parameter, FieldInfo field, bool isOnlyCandidate)
     {
         var index = parameter.Position + 1;
         byte[] load = index < 4 ? [(byte)(LoadArgument0 + index)] : [LoadArgumentByIndex, (byte)index];
-        var code = ((ConstructorInfo)parameter.Member).GetMethodBody()?.GetILAsByteArray();
-        return code.AsSpan().IndexOf([.. load, StoreField, .. BitConverter.GetBytes(field.MetadataToken)]) >= 0;
+        ReadOnlySpan<byte> code = ((ConstructorInfo)parameter.Member).GetMethodBody()?.GetILAsByteArray();
+        var before = code[..Math.Max(0, code.IndexOf([StoreField, .. BitConverter.GetBytes(field.MetadataToken)]))];
+        while (
+            before is [.., CallVirtual, _, _, _, MemberReference]
+            && IsNormaliser(field.Module, BitConverter.ToInt32(before[^4..]))
+        )
+        {
+            before = before[..^5];
+        }
+
+        return before.EndsWith(load)
+            || (isOnlyCandidate && before is [.., Throw] && before.IndexOf([.. load, Duplicate]) >= 0);
+    }
+
+    private static bool IsNormaliser(Module module, int token)
+    {
+        try
+        {
+            return module.ResolveMethod(token)
+                    is { Name: "Trim" or "ToLowerInvariant" or "ToUpperInvariant" or "Normalize" } method
+                && method.DeclaringType == typeof(string);
+        }
+        catch (ArgumentException)
+        {
+            return false;
+        }
     }
 
     private T Rebuild(object read)
@@ -130,9 +168,15 @@ internal sealed class InputConstructor<T>
         var parameters = constructor.GetParameters();
         var named = Array.ConvertAll(
             parameters,
-            p => Array.Find(members, one => StoredMember.AreAlike(p.Name ?? "", one.Member.SourceName) && Takes(p, one))
+            p =>
+                Array.Find(
+                    members,
+                    one =>
+                        StoredMember.AreAlike(p.Name ?? "", one.Member.SourceName)
+                        && (Takes(p, one) || TakesItems(p, one))
+                )
         );
-        var sources = new (MemberAccess<T>? Member, object? Default)[parameters.Length];
+        var sources = new (MemberAccess<T>? Member, object? Default, Type? ArrayOf)[parameters.Length];
         foreach (var (i, parameter) in parameters.Index())
         {
             var member =
@@ -146,7 +190,11 @@ internal sealed class InputConstructor<T>
                 return null;
             }
 
-            sources[i] = (member, member is null ? parameter.DefaultValue : null);
+            sources[i] = (
+                member,
+                member is null ? parameter.DefaultValue : null,
+                member is null || Takes(parameter, member) ? null : parameter.ParameterType.GetElementType()
+            );
         }
 
         var fixedMembers = sources
@@ -160,17 +208,20 @@ internal sealed class InputConstructor<T>
         return new(constructor, sources, [.. fixedMembers]);
     }
 
-    // A number that is not stored as it is may have another unit, and then its range would refuse honest input.
+    // A member that is derived from the argument is no valid argument, so passing it would refuse honest input.
     private MemberAccess<T>? Unnamed(ParameterInfo parameter, List<MemberAccess<T>> free)
     {
         var candidates = free.FindAll(one => Takes(parameter, one));
-        return candidates.Find(one => StoresDirectly(parameter, one.Member.Field!))
-            ?? (
-                isLibrary || (candidates.Count == 1 && !parameter.ParameterType.IsValueType)
-                    ? candidates.FirstOrDefault()
-                    : null
-            );
+        return candidates.Find(one => Stores(parameter, one.Member.Field!, candidates.Count == 1))
+            ?? (isLibrary ? candidates.FirstOrDefault() : null);
     }
+
+    private bool TakesItems(ParameterInfo parameter, MemberAccess<T> member) =>
+        !isLibrary
+        && parameter.ParameterType.IsSZArray
+        && member.Member.Type.GenericTypeArguments is [var item]
+        && item == parameter.ParameterType.GetElementType()
+        && member.Member.Type.IsAssignableTo(typeof(IEnumerable));
 
     private bool Takes(ParameterInfo parameter, MemberAccess<T> member) =>
         parameter.ParameterType.IsAssignableFrom(member.Member.Type)
@@ -181,11 +232,11 @@ internal sealed class InputConstructor<T>
         );
 
     /// <param name="Constructor">The constructor.</param>
-    /// <param name="Sources">For each parameter, its member or else its default.</param>
+    /// <param name="Sources">For each parameter, its member or else its default, and the type of its items if it needs an array.</param>
     /// <param name="Fixed">The members that only a constructor can set.</param>
     private sealed record Binding(
         ConstructorInfo Constructor,
-        (MemberAccess<T>? Member, object? Default)[] Sources,
+        (MemberAccess<T>? Member, object? Default, Type? ArrayOf)[] Sources,
         MemberAccess<T>[] Fixed
     );
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Reflection;
 using System.Reflection.Emit;
 using System.Text;
@@ -61,7 +62,7 @@ internal abstract class MemberAccess<TOwner>(ShapeSet shapes, StoredMember membe
             }
 
             var value = field is null ? (TValue)Member.Property!.GetValue(owner)! : field(ref owner);
-            if (!isOptional || ObjectComparer.Difference(value, default(TValue)) is not null)
+            if (!isOptional || !IsDefault(writer, value))
             {
                 writer.Member = Path;
                 if (!mayBeOmitted || value is null || !TryOmit(writer, value))
@@ -74,6 +75,16 @@ internal abstract class MemberAccess<TOwner>(ShapeSet shapes, StoredMember membe
 
         public override void Read(ref Utf8JsonReader json, ValueReader reader, ref TOwner owner) =>
             field!(ref owner) = TypedShape.Read(ref json, reader);
+
+        // A default ImmutableArray cannot be enumerated.
+        private static bool IsDefault(ValueWriter writer, TValue value) =>
+            writer.Coding.Shapes.IsFormat4
+            && (
+                !EqualityComparer<TValue>.Default.Equals(value, default)
+                || TypeNames.DefinitionOf(typeof(TValue)) == typeof(ImmutableArray<>)
+            )
+                ? EqualityComparer<TValue>.Default.Equals(value, default)
+                : ObjectComparer.Difference(value, default(TValue)) is null;
 
         private static bool IsBehaviour(Type type) =>
             TypeTraits.IsForeign(type)

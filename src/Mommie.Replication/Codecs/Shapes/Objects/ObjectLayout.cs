@@ -68,6 +68,9 @@ internal sealed class ObjectLayout<T>
     /// <summary>In format 2, the static instances of a class with readonly fields that is compared by reference, as an enum's members are.</summary>
     public FieldInfo[] Singletons { get; }
 
+    public bool LacksOnlyDefaults(bool[] isMissing) =>
+        Members.Where((_, index) => isMissing[index]).All(one => one.Member.IsOptional);
+
     /// <summary>Why format 4 verifies an instance; null if it is plain.</summary>
     public Audit? ChooseAudit() =>
         BaseCollection is { } collection ? Audits.CollectionSubclass(collection.Type)

@@ -40,11 +40,9 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
 
     public override bool ComparesParts => TypeTraits.HasValueEquality(typeof(T));
 
-    public override IEnumerable<Shape>? HashedParts =>
-        !typeof(T).IsValueType && !ObjectComparer.OverridesEquals(typeof(T)) ? []
-        : TypeTraits.HasOwnEquals(typeof(T)) ? (IsImmutable ? [] : null)
-        : IsMutable ? null
-        : Parts;
+    bool IMemberwiseShape.IsConstant =>
+        !IsMutable
+        && Array.TrueForAll(Layout.Members, one => TypeTraits.IsCode(one.Member.Type) || one.Shape.IsImmutable);
 
     // Nothing but ReferenceEquals tells such an object from a copy.
     private bool IsValue =>
@@ -164,6 +162,13 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
 
         reader.Leave();
         isMissing ??= next == members.Length ? null : MissingFrom(next);
+
+        // An omitted default needs no constructor, which might change the objects that it is given.
+        if (shapes.IsFormat4 && isMissing is not null && !Layout.HasIgnored && Layout.LacksOnlyDefaults(isMissing))
+        {
+            isMissing = null;
+        }
+
         var mustAccept = reader.Usage == Usage.Command && !reader.Coding.IsGuarded && Layout.Validates;
         return isMissing is not null || mustAccept || HasCallbacks || Layout.HasIgnored
             ? Initialised(value!, isMissing, properties, mustAccept, reader)

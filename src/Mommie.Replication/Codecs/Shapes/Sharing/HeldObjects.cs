@@ -1,13 +1,15 @@
 using System.Collections;
 using System.Reflection;
 using System.Security.Cryptography;
+using System.Text;
+using Microsoft.Extensions.Options;
 
 namespace Mommie.Replication.Codecs.Shapes;
 
 /// <summary>An object that a readonly field outside the document holds.</summary>
 /// <param name="Value">The object.</param>
-/// <param name="Name">The field, and after <c>#</c> the object's rank among those that the field reaches.</param>
-/// <param name="Digest">Of all that the field reached before any command.</param>
+/// <param name="Name">The field, and for an object inside its value also the digest, with a rank among equal ones.</param>
+/// <param name="Digest">Of the object's contents before any command.</param>
 /// <param name="IsDirect">Whether it is the field's own value.</param>
 internal sealed record HeldObject(object Value, string Name, string Digest, bool IsDirect);
 
@@ -18,6 +20,9 @@ internal sealed record HeldObject(object Value, string Name, string Digest, bool
 internal sealed class HeldObjects
 {
     private const int DigestBytes = 6;
+
+    // Digesting each object of a cyclic graph takes quadratic time.
+    private const int MostSeparateDigests = 1_000;
 
     private readonly Dictionary<object, HeldObject> byValue = new(ReferenceEqualityComparer.Instance);
     private readonly Dictionary<string, HeldObject> byName = [];
@@ -44,19 +49,42 @@ internal sealed class HeldObjects
     {
         try
         {
-            if (field.GetValue(owner) is not { } value)
+            var (declared, value) = (field.FieldType, field.GetValue(owner));
+            if (IsHolder(declared))
+            {
+                (declared, value) = (
+                    declared.GenericTypeArguments[0],
+                    value is null ? null : declared.GetProperty("Value")!.GetValue(value)
+                );
+            }
+
+            if (value is null)
             {
                 return [];
             }
 
-            var (bytes, objects) = ValueWriter.Survey(shapes, shapes.OfVariable(field.FieldType), value);
-            var digest = Convert.ToHexStringLower(SHA256.HashData(bytes), 0, DigestBytes);
-            return objects.Select(
-                (one, rank) =>
-                    ReferenceEquals(one, value)
-                        ? new HeldObject(one, name, digest, true)
-                        : new(one, $"{name}#{rank}", digest, false)
-            );
+            // An object's name must not depend on its neighbours, which may be settings of one replica.
+            var (whole, objects) = ValueWriter.Survey(shapes, shapes.OfVariable(declared), value);
+            var shared = objects.Count > MostSeparateDigests ? DigestOf(whole) : null;
+            return
+            [
+                .. objects
+                    .GroupBy(one =>
+                        shared
+                        ?? DigestOf(
+                            ValueWriter.Survey(shapes, shapes.OfInstance(one.GetType()), one).Bytes,
+                            one.GetType()
+                        )
+                    )
+                    .SelectMany(alike =>
+                        alike.Select(
+                            (one, rank) =>
+                                ReferenceEquals(one, value)
+                                    ? new HeldObject(one, name, alike.Key, true)
+                                    : new(one, $"{name}#{alike.Key}.{rank}", alike.Key, false)
+                        )
+                    ),
+            ];
         }
         catch (Exception e) when (e is not (OutOfMemoryException or Nesting.NoStackException))
         {
@@ -64,16 +92,24 @@ internal sealed class HeldObjects
         }
     }
 
-    public static bool HaveEqualContents(ShapeSet shapes, object one, object other)
+    /// <summary>Whether a type only stands for its <c>Value</c>.</summary>
+    public static bool IsHolder(Type type) =>
+        TypeNames.DefinitionOf(type) is var definition
+        && (definition == typeof(Lazy<>) || definition == typeof(IOptions<>));
+
+    /// <param name="shapes">Those of format 4.</param>
+    /// <param name="one">An object.</param>
+    /// <param name="other">Another.</param>
+    /// <param name="sharesParts">Whether the objects inside them must also be the same ones.</param>
+    public static bool HaveEqualContents(ShapeSet shapes, object one, object other, bool sharesParts = false)
     {
         try
         {
             var shape = shapes.OfInstance(one.GetType());
             return one.GetType() == other.GetType()
-                && ValueWriter
-                    .Survey(shapes, shape, one)
-                    .Bytes.AsSpan()
-                    .SequenceEqual(ValueWriter.Survey(shapes, shape, other).Bytes);
+                && (ValueWriter.Survey(shapes, shape, one), ValueWriter.Survey(shapes, shape, other)) is var (a, b)
+                && a.Bytes.AsSpan().SequenceEqual(b.Bytes)
+                && (!sharesParts || a.Objects.SequenceEqual(b.Objects, ReferenceEqualityComparer.Instance));
         }
         catch (UnsupportedValueException)
         {
@@ -85,7 +121,7 @@ internal sealed class HeldObjects
     public static void Restore(ShapeSet shapes, object held, object stored)
     {
         var type = held.GetType();
-        if (HaveEqualContents(shapes, held, stored))
+        if (HaveEqualContents(shapes, held, stored, sharesParts: true))
         {
             return;
         }
@@ -115,4 +151,11 @@ internal sealed class HeldObjects
     /// <summary>Null if this build has no such field, or starts it with other contents, which stored ones must not replace.</summary>
     public object? Find(string name, string digest) =>
         Named(name) is { } held && held.Digest == digest ? held.Value : null;
+
+    private static string DigestOf(byte[] contents, Type? type = null) =>
+        Convert.ToHexStringLower(
+            SHA256.HashData([.. Encoding.UTF8.GetBytes(type is null ? "" : TypeNames.Stored(type)), .. contents]),
+            0,
+            DigestBytes
+        );
 }

@@ -65,7 +65,7 @@ internal sealed class SharedReferenceShape<T>(ShapeSet shapes) : ReferenceShape<
         return held ?? copy;
     }
 
-    private void Check(ValueWriter writer, Variant variant, T value)
+    private static void Check(ValueWriter writer, Variant variant, T value)
     {
         if (
             variant.Audit is not null

@@ -9,18 +9,18 @@ internal sealed class StaticInstances<T>
     private readonly ShapeSet shapes;
     private readonly FieldInfo[] format2Fields;
     private readonly HeldObjects? held;
-    private readonly bool isImmutable;
     private readonly bool isConstant;
+    private readonly bool isEnumeration;
 
     public StaticInstances(ShapeSet shapes, Shape shape, ObjectLayout<T> layout)
     {
         this.shapes = shapes;
         format2Fields = shapes.IsFormat4 ? [] : layout.Singletons;
-        if (shapes.IsFormat4 && shape.HasIdentity && !shape.IsMutable && typeof(T) != typeof(object))
+        if (shapes.IsFormat4 && shape.HasIdentity && !shape.IsMutable)
         {
-            (isImmutable, isConstant) = (shape.IsImmutable, IsConstant(layout));
+            (isConstant, isEnumeration) = (((IMemberwiseShape)shape).IsConstant, IsEnumeration(layout));
             held =
-                (isImmutable || isConstant) && shapes.Statics.InstancesOf(typeof(T)) is { IsEmpty: false } found
+                (isConstant || isEnumeration) && shapes.Statics.InstancesOf(typeof(T)) is { IsEmpty: false } found
                     ? found
                     : null;
         }
@@ -35,7 +35,7 @@ internal sealed class StaticInstances<T>
         var name = Array.Find(format2Fields, field => ReferenceEquals(field.GetValue(null), value))?.Name;
         if (held?.Find(value) is { } one)
         {
-            if (one.IsDirect && isImmutable)
+            if (one.IsDirect && isConstant)
             {
                 name = one.Name;
             }
@@ -82,7 +82,7 @@ internal sealed class StaticInstances<T>
     }
 
     // Outside a state, a template such as `Ledger.Initial` must come back as a copy: its reader is about to change it.
-    private static bool IsConstant(ObjectLayout<T> layout) =>
+    private static bool IsEnumeration(ObjectLayout<T> layout) =>
         typeof(T).GetConstructors().Length == 0
         || Array.TrueForAll(
             layout.Members,

@@ -15,8 +15,15 @@ internal sealed class StaticObjects(ShapeSet shapes)
     private readonly ConcurrentDictionary<Type, Type[]> reachedByType = new();
     private readonly ConcurrentDictionary<Shape, Lazy<HeldObjects>> byState = new();
 
-    /// <summary>The static instances of exactly one class.</summary>
-    public HeldObjects InstancesOf(Type type) => new(Reaching([type]).Where(held => held.Value.GetType() == type));
+    /// <summary>The static instances of exactly one class. This may come after some commands, so a collection that can grow is not searched.</summary>
+    public HeldObjects InstancesOf(Type type) =>
+        new(
+            Reaching(
+                    [type],
+                    field => type == typeof(object) ? field == type : MayReach(field, [type]) && !CanGrow(field)
+                )
+                .Where(held => held.Value.GetType() == type)
+        );
 
     /// <summary>
     /// The objects that a state could share with static fields, or with its machine's readonly ones. The first call for a type must come
@@ -25,7 +32,7 @@ internal sealed class StaticObjects(ShapeSet shapes)
     public HeldObjects ForState(Shape state, object? machine)
     {
         var statics = byState
-            .GetOrAdd(state, _ => new(() => new(Reaching(Shareable(state)).Where(held => !IsNamed(held)))))
+            .GetOrAdd(state, _ => new(() => new(Reaching(Shareable(state), null).Where(held => !IsNamed(held)))))
             .Value;
         var fields = machine is null ? [] : StoredMember.Of(machine.GetType()).Where(IsFixed).ToList();
         if (fields.Count == 0)
@@ -42,7 +49,7 @@ internal sealed class StaticObjects(ShapeSet shapes)
 
     /// <summary>Whether the field's name is all that is stored of an object, since its contents cannot change.</summary>
     public bool IsNamed(HeldObject held) =>
-        held.IsDirect && shapes.OfInstance(held.Value.GetType()) is IMemberwiseShape and Shape { IsImmutable: true };
+        held.IsDirect && shapes.OfInstance(held.Value.GetType()) is IMemberwiseShape { IsConstant: true };
 
     // C# does not mark a captured parameter of a primary constructor as readonly.
     private static bool IsFixed(StoredMember member) =>
@@ -57,10 +64,14 @@ internal sealed class StaticObjects(ShapeSet shapes)
                 .SelectMany(shape => shape.HasUnknownParts ? [shape.Type, typeof(object)] : (Type[])[shape.Type]),
         ];
 
+    private static bool CanGrow(Type type) =>
+        CollectionShapes.CanBeBase(type) || type.Name is "IList`1" or "IDictionary`2" or "ISet`1" or "ICollection`1";
+
     private static bool IsData(Type type) =>
         !Scalars.Contains(type)
         && (
             type.IsArray
+            || HeldObjects.IsHolder(type)
             || ApplicationTypes.IsOwned(type)
             || CollectionShapes.Definitions.Contains(TypeNames.DefinitionOf(type))
         );
@@ -71,9 +82,13 @@ internal sealed class StaticObjects(ShapeSet shapes)
             : type.GetFields(Declared | BindingFlags.Static).Where(field => field.IsInitOnly);
 
     // Reading a static field runs its class's initialiser, so only those of a fitting type are read.
-    private IEnumerable<HeldObject> Reaching(List<Type> wanted)
+    private IEnumerable<HeldObject> Reaching(List<Type> wanted, Func<Type, bool>? isFitting)
     {
-        var mentioned = wanted.SelectMany(ApplicationTypes.Mentioned).Distinct().ToList();
+        var mentioned = wanted
+            .SelectMany(ApplicationTypes.Mentioned)
+            .SelectMany(ApplicationTypes.Bases)
+            .Distinct()
+            .ToList();
         return wanted.Count == 0
             ? []
             : ApplicationTypes
@@ -87,7 +102,7 @@ internal sealed class StaticObjects(ShapeSet shapes)
                         .Where(type => type.IsConstructedGenericType && !ApplicationTypes.IsFramework(type))
                         .SelectMany(StaticFields)
                 )
-                .Where(field => MayReach(field.FieldType, wanted))
+                .Where(field => isFitting?.Invoke(field.FieldType) ?? MayReach(field.FieldType, wanted))
                 .SelectMany(field =>
                     HeldObjects.In(
                         shapes,
@@ -101,6 +116,10 @@ internal sealed class StaticObjects(ShapeSet shapes)
     private bool MayReach(Type declared, List<Type> wanted) =>
         (wanted.Contains(typeof(object)) && (declared == typeof(byte[]) || IsData(declared)))
         || Array.Exists(reachedByType.GetOrAdd(declared, Reached), type => wanted.Exists(type.IsAssignableFrom));
+
+    private static bool IsWrapper(Type type) =>
+        type.Namespace == "System.Collections.ObjectModel"
+        && type.Name is "ReadOnlyCollection`1" or "ReadOnlySet`1" or "ReadOnlyDictionary`2";
 
     private static Type[] Reached(Type root)
     {
@@ -117,7 +136,16 @@ internal sealed class StaticObjects(ShapeSet shapes)
                 type.IsArray || !ApplicationTypes.IsOwned(type)
                     ? []
                     : StoredMember.FieldsOf(type).Select(field => field.FieldType);
-            foreach (var part in ApplicationTypes.Mentioned(type).Concat(fields))
+            foreach (
+                var part in ApplicationTypes
+                    .Mentioned(type)
+                    .Concat(fields)
+                    .Concat(
+                        IsWrapper(type)
+                            ? type.GetConstructors().Select(one => one.GetParameters()[0].ParameterType)
+                            : []
+                    )
+            )
             {
                 pending.Push(part);
             }

@@ -16,9 +16,6 @@ internal static class Audits
     public static Audit Comparer { get; } =
         new("has a comparer of its own", "use the default comparer or a StringComparer");
 
-    public static Audit UnstableKeys { get; } =
-        new("has keys that can change, or that compare a collection by reference", "use immutable keys of scalars");
-
     public static Audit Callbacks { get; } =
         new(
             "runs code when it is read",
@@ -50,12 +47,19 @@ internal static class Audits
         new(
             "holds a view of another collection",
             "store a copy, with ToList()",
-            (comparer, view, _) => !comparer.ShowsStoredCollection(view)
+            (comparer, view, _) => !comparer.IsStored(view) && !comparer.ShowsStoredCollection(view)
         )
         {
             Usages = [Usage.State],
             HasPlainCopy = true,
         };
+
+    public static Audit UnstableKeys(Func<object, bool> findsItsItems) =>
+        new(
+            "has keys that can change, or that are compared by reference",
+            "use scalars, or immutable records of them, as keys",
+            (_, _, copy) => findsItsItems(copy)
+        );
 
     public static Audit CollectionSubclass(Type root) =>
         new($"holds a subclass of {TypeNames.Short(root)}", "keep the collection in a field instead");
