@@ -6,13 +6,22 @@ namespace Mommie.Replication.Codecs;
 internal sealed class StateCodec<T>(object machine)
 {
     private readonly JsonCodec<T> codec = new(Usage.State);
+    private InitialContents? initial;
 
     /// <summary>Whether some states of this type are refused, or have to be verified.</summary>
     public static bool NeedsCheck => IsFormat4 ? !VerifyingJson<T>.Shape.IsTotal : JsonCodec<T>.MayRefuse;
 
     private static bool IsFormat4 => (CodecContext.Current ?? CodecContext.Latest).IsFormat4;
 
-    private HeldObjects Held => field ??= VerifyingJson<T>.Shapes.Statics.ForState(VerifyingJson<T>.Shape, machine);
+    private HeldObjects Held
+    {
+        get
+        {
+            field ??= VerifyingJson<T>.Shapes.Statics.ForState(VerifyingJson<T>.Shape, machine);
+            initial ??= new(VerifyingJson<T>.Shapes, field);
+            return field;
+        }
+    }
 
     /// <summary>
     /// A copy of a state that is a static template, such as <c>Ledger.Initial</c>, since the replicas in one process would all change
@@ -20,17 +29,14 @@ internal sealed class StateCodec<T>(object machine)
     /// </summary>
     public static T Detached(T state)
     {
-        // Also in format 3, whose commands may change static objects before the upgrade.
-        var statics = CodecContext.Current is { IsLegacy: true }
-            ? null
-            : VerifyingJson<T>.Shapes.Statics.ForState(VerifyingJson<T>.Shape, null);
-        if (
-            !IsFormat4
-            || typeof(T).IsValueType
-            || state is null
-            || statics!.Find(state) is null
-            || !IsTemplate(state.GetType())
-        )
+        if (!IsFormat4)
+        {
+            SurveyForUpgrade();
+            return state;
+        }
+
+        var statics = VerifyingJson<T>.Shapes.Statics.ForState(VerifyingJson<T>.Shape, null);
+        if (typeof(T).IsValueType || state is null || statics.Find(state) is null || !IsTemplate(state.GetType()))
         {
             return state;
         }
@@ -52,10 +58,22 @@ internal sealed class StateCodec<T>(object machine)
     public byte[] Encode(T state) =>
         IsFormat4 ? VerifyingJson<T>.Encode(state, Usage.State, Held) : codec.Encode(state);
 
-    public T Decode(ReadOnlySpan<byte> bytes) =>
-        CodecContext.Current is { IsMigrating: true }
-            ? Detached(codec.Decode(bytes))
-            : codec.Decode(bytes, IsFormat4 ? Held : null);
+    /// <summary>Decodes the state that replaces the present one.</summary>
+    public T Decode(ReadOnlySpan<byte> bytes, T present)
+    {
+        if (CodecContext.Current is { IsMigrating: true })
+        {
+            return Detached(codec.Decode(bytes));
+        }
+
+        var held = IsFormat4 ? Held : null;
+        if (held is not null)
+        {
+            initial!.Reset(present);
+        }
+
+        return codec.Decode(bytes, held);
+    }
 
     /// <inheritdoc cref="VerifyingJson{T}.Settle"/>
     public byte[]? Check(ref T state)
@@ -67,6 +85,16 @@ internal sealed class StateCodec<T>(object machine)
 
         codec.Check(state);
         return null;
+    }
+
+    // Commands may change static objects before the upgrade. A type that format 4 cannot handle must not stop an older service.
+    private static void SurveyForUpgrade()
+    {
+        try
+        {
+            VerifyingJson<T>.Shapes.Statics.ForState(VerifyingJson<T>.Shape, null);
+        }
+        catch (Exception e) when (LegacyJson.IsRefusal(e)) { }
     }
 
     // As opposed to a constant such as `Phase.Idle`, which commands replace and compare by reference.

@@ -47,7 +47,7 @@ public abstract class StateMachine<TState, TCommand, TResult> : IStateMachine<TC
     public IReadOnlyList<Page> Snapshot() => PagesOf(codec.Encode(State));
 
     /// <inheritdoc/>
-    public void Restore(IReadOnlyList<Page> pages) => State = codec.Decode(Pages.Concatenate(pages).Span);
+    public void Restore(IReadOnlyList<Page> pages) => State = codec.Decode(Pages.Concatenate(pages).Span, State);
 
     /// <inheritdoc/>
     public void UseVersion(int version) => Version = version;

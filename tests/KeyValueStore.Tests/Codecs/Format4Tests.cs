@@ -148,6 +148,35 @@ public sealed class Format4Tests
     }
 
     [Fact]
+    public void Commands_that_are_replayed_find_a_default_as_it_was()
+    {
+        var machine = new Defaults();
+        var start = machine.Snapshot();
+        var first = machine.Apply(0);
+        machine.Restore(start);
+        Assert.Equal(first, machine.Apply(0));
+    }
+
+    [Fact]
+    public void An_array_in_a_cycle_through_its_wrapper_comes_back()
+    {
+        Player[] players = [new()];
+        var view = players[0].Mates = Array.AsReadOnly(players);
+        var copy = Restored(view);
+        Assert.Same(copy[0], copy[0].Mates![0]);
+    }
+
+    [Fact]
+    public void A_static_key_has_the_bytes_of_format_2()
+    {
+        var keys = new JsonCodec<(Currency, Plan)>(Usage.Key);
+        var latest = keys.Encode((Currency.Dollar, Plan.Basic));
+        Assert.Same(Plan.Basic, keys.Decode(latest).Item2);
+        using var scope = CodecContext.Exact.Enter();
+        Assert.Equal(keys.Encode((new("USD"), Plan.Basic)), latest);
+    }
+
+    [Fact]
     public void Replicas_in_one_process_do_not_share_a_static_initial_state()
     {
         var (one, other) = (new Holder<Ledger>(Ledger.Initial), new Holder<Ledger>(Ledger.Initial));
@@ -226,13 +255,13 @@ public sealed class Format4Tests
     }
 
     [Fact]
-    public void A_command_cannot_flood_a_set_with_one_hash_code()
+    public void A_command_cannot_flood_one_bucket_of_a_set()
     {
         var bytes = Codec
             .Json<HashSet<long>>()
-            .Encode([.. Enumerable.Range(0, 300).Select(i => ((long)i << 32) | (uint)i)]);
+            .Encode([.. Enumerable.Range(0, 1100).Select(i => (long)i * new HashSet<int>().EnsureCapacity(1100))]);
         Assert.Contains(
-            "one hash code",
+            "hash codes collide",
             Assert
                 .ThrowsAny<NotSupportedException>(() => new JsonCodec<HashSet<long>>(Usage.Command).Decode(bytes))
                 .Message
@@ -330,6 +359,8 @@ public sealed class Format4Tests
     {
         public static readonly Ledger Initial = new();
 
+        private Ledger() { }
+
         public Dictionary<string, int> Balances { get; } = [];
     }
 
@@ -340,6 +371,22 @@ public sealed class Format4Tests
         private Plan(string[] features) => Features = features;
 
         public string[] Features { get; }
+    }
+
+    private sealed class Player
+    {
+        public ReadOnlyCollection<Player>? Mates { get; set; }
+    }
+
+    private sealed class Currency(string code)
+    {
+        public static readonly Currency Dollar = new("USD");
+
+        public string Code { get; } = code;
+
+        public override bool Equals(object? obj) => obj is Currency other && other.Code == Code;
+
+        public override int GetHashCode() => Code.Length;
     }
 
     private sealed class Cart
@@ -363,7 +410,7 @@ public sealed class Format4Tests
 
     private sealed class Payment
     {
-        public Payment(int amount, string[] tags) =>
+        public Payment(in short amount, List<string> tags) =>
             (Amount, Tags) = (amount > 0 ? amount : throw new ArgumentOutOfRangeException(nameof(amount)), tags);
 
         private Payment() => Tags = [];

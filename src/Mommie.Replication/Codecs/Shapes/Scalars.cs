@@ -197,9 +197,10 @@ internal static class Scalars
 
         public override void Write(ValueWriter writer, Uri value)
         {
+            // A key that format 2 stored must still be found.
             if (
                 Uri.TryCreate(value.OriginalString, UriKind.RelativeOrAbsolute, out var parsed)
-                && parsed.IsAbsoluteUri == value.IsAbsoluteUri
+                && (parsed.IsAbsoluteUri == value.IsAbsoluteUri || writer.Usage == Usage.Key)
                 && IsUnicode(value.OriginalString)
             )
             {

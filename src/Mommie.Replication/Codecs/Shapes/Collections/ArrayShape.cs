@@ -23,7 +23,7 @@ internal sealed class ArrayShape<T>(ShapeSet shapes) : Shape<T[]>
     public override T[] Read(ref Utf8JsonReader json, ValueReader reader)
     {
         // An item may refer to the array, which must then exist already.
-        var array = reader.HasReferences && IsRecursive ? new T[Count(json)] : null;
+        var array = reader.HasReferences && (IsRecursive || (shapes.IsFormat4 && !IsTotal)) ? new T[Count(json)] : null;
         if (array is not null)
         {
             reader.Register(reader.Start, array);

@@ -130,18 +130,22 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
     // An immutable set in a cycle is built before its items are complete.
     private static bool FindsItsItems(object copy) => copy is not ICollection<TItem> all || all.All(all.Contains);
 
-    // Items with one hash code take quadratic time to insert. Chance never gives so many, so replicas agree although hash codes vary.
-    private void RefuseCollisions(List<TItem> all)
+    // Items in one bucket take quadratic time to insert. Chance never gives so many, so replicas agree although hash codes vary.
+    private void RefuseCollisions(List<TItem> all, object? instance)
     {
-        const int MostAlike = 256;
-        if (
-            all.Count > MostAlike
-            && Comparers is [{ IsHashing: true }, ..]
-            && all.CountBy(items.HashOf).Any(alike => alike.Value > MostAlike)
-        )
+        const int MostAlike = 1024;
+        if (all.Count <= MostAlike || Comparers is not [{ IsHashing: true }, ..])
+        {
+            return;
+        }
+
+        var buckets =
+            (int?)typeof(TCollection).GetMethod(nameof(HashSet<>.EnsureCapacity))?.Invoke(instance, [all.Count])
+            ?? int.MaxValue;
+        if (all.CountBy(item => (uint)items.HashOf(item) % (uint)buckets).Any(alike => alike.Value > MostAlike))
         {
             throw new UnsupportedValueException(
-                $"a command's {TypeNames.Short(typeof(TCollection))} has more than {MostAlike} keys with one hash code"
+                $"a command's {TypeNames.Short(typeof(TCollection))} has more than {MostAlike} keys whose hash codes collide: hash all their members, as a record does"
             );
         }
     }
@@ -196,7 +200,7 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
         var all = items.Read(ref json, reader);
         if (reader.Coding.IsGuarded)
         {
-            RefuseCollisions(all);
+            RefuseCollisions(all, instance);
         }
 
         if (isWrapped)
@@ -289,7 +293,9 @@ internal sealed class WrapperShape<TWrapper, TInner>(
         // The framework's empty instance wraps a static collection, whose identity a copy would not have.
         Inner.Write(
             writer,
-            shapes.IsFormat4 && ReferenceEquals(value, Empty) ? default! : (TInner)inner.GetValue(value)!
+            shapes.IsFormat4 && writer.Usage != Usage.Key && ReferenceEquals(value, Empty)
+                ? default!
+                : (TInner)inner.GetValue(value)!
         );
         writer.Json.WriteEndObject();
         writer.Leave();

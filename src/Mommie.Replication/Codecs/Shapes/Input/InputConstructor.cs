@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Globalization;
 using System.Reflection;
 
 namespace Mommie.Replication.Codecs.Shapes;
@@ -75,20 +76,41 @@ internal sealed class InputConstructor<T>
     private static UnsupportedValueException Refusal(string reason, string fix) =>
         new($"a command's {TypeNames.Short(typeof(T))} {reason}: {fix}");
 
-    private static object Construct(Binding binding, object source)
-    {
-        var arguments = new object?[binding.Sources.Length];
-        foreach (var (i, (member, fallback, arrayOf)) in binding.Sources.Index())
-        {
-            arguments[i] = member is null ? fallback : member.Member.Field!.GetValue(source);
-            if (arrayOf is not null && arguments[i] is IEnumerable items)
-            {
-                arguments[i] = new ArrayList(items.Cast<object?>().ToList()).ToArray(arrayOf);
-            }
-        }
+    private static object Construct(Binding binding, object source) =>
+        binding.Constructor.Invoke(
+            BindingFlags.DoNotWrapExceptions,
+            null,
+            Array.ConvertAll(
+                binding.Sources,
+                one =>
+                    one.Member is { } member ? Argument(member.Member.Field!.GetValue(source), one.Type) : one.Default
+            ),
+            null
+        );
 
-        return binding.Constructor.Invoke(BindingFlags.DoNotWrapExceptions, null, arguments, null);
-    }
+    // A list is copied even if it fits, since the constructor may change it.
+    private static object? Argument(object? value, Type type) =>
+        (value, ItemOf(type)) switch
+        {
+            (IEnumerable items, { } item)
+                when new ArrayList(items.Cast<object?>().ToList()).ToArray(item) is var array => type.IsArray
+                ? array
+                : Activator.CreateInstance(type, [array]),
+            (not null, _) when IsNumber(type) => Convert.ChangeType(value, type, CultureInfo.InvariantCulture),
+            _ => value,
+        };
+
+    private static Type? ItemOf(Type list) =>
+        list == typeof(byte[]) ? null
+        : list.IsSZArray ? list.GetElementType()
+        : TypeNames.DefinitionOf(list) == typeof(List<>) ? list.GenericTypeArguments[0]
+        : null;
+
+    private static bool IsNumber(Type type) =>
+        !type.IsEnum && Type.GetTypeCode(type) is >= TypeCode.SByte and <= TypeCode.Decimal;
+
+    private static Type TypeOf(ParameterInfo parameter) =>
+        parameter.ParameterType is { IsByRef: true } reference ? reference.GetElementType()! : parameter.ParameterType;
 
     // Whether the field gets the argument itself, or a normal form of it, perhaps after a test that throws.
     private static bool Stores(ParameterInfo parameter, FieldInfo field, bool isOnlyCandidate)
@@ -173,10 +195,10 @@ internal sealed class InputConstructor<T>
                     members,
                     one =>
                         StoredMember.AreAlike(p.Name ?? "", one.Member.SourceName)
-                        && (Takes(p, one) || TakesItems(p, one))
+                        && (Takes(p, one) || Converts(p, one))
                 )
         );
-        var sources = new (MemberAccess<T>? Member, object? Default, Type? ArrayOf)[parameters.Length];
+        var sources = new (MemberAccess<T>? Member, object? Default, Type Type)[parameters.Length];
         foreach (var (i, parameter) in parameters.Index())
         {
             var member =
@@ -190,11 +212,7 @@ internal sealed class InputConstructor<T>
                 return null;
             }
 
-            sources[i] = (
-                member,
-                member is null ? parameter.DefaultValue : null,
-                member is null || Takes(parameter, member) ? null : parameter.ParameterType.GetElementType()
-            );
+            sources[i] = (member, member is null ? parameter.DefaultValue : null, TypeOf(parameter));
         }
 
         var fixedMembers = sources
@@ -216,15 +234,17 @@ internal sealed class InputConstructor<T>
             ?? (isLibrary ? candidates.FirstOrDefault() : null);
     }
 
-    private bool TakesItems(ParameterInfo parameter, MemberAccess<T> member) =>
+    private bool Converts(ParameterInfo parameter, MemberAccess<T> member) =>
         !isLibrary
-        && parameter.ParameterType.IsSZArray
-        && member.Member.Type.GenericTypeArguments is [var item]
-        && item == parameter.ParameterType.GetElementType()
-        && member.Member.Type.IsAssignableTo(typeof(IEnumerable));
+        && (TypeOf(parameter), member.Member.Type) is var (wanted, stored)
+        && (
+            ItemOf(wanted) is { } item
+                ? stored.IsAssignableTo(typeof(IEnumerable<>).MakeGenericType(item))
+                : IsNumber(wanted) && IsNumber(stored)
+        );
 
     private bool Takes(ParameterInfo parameter, MemberAccess<T> member) =>
-        parameter.ParameterType.IsAssignableFrom(member.Member.Type)
+        TypeOf(parameter).IsAssignableFrom(member.Member.Type)
         || (
             isLibrary
             && member.Member.Type.IsAssignableFrom(parameter.ParameterType)
@@ -232,11 +252,11 @@ internal sealed class InputConstructor<T>
         );
 
     /// <param name="Constructor">The constructor.</param>
-    /// <param name="Sources">For each parameter, its member or else its default, and the type of its items if it needs an array.</param>
+    /// <param name="Sources">For each parameter, its member or else its default, and its type.</param>
     /// <param name="Fixed">The members that only a constructor can set.</param>
     private sealed record Binding(
         ConstructorInfo Constructor,
-        (MemberAccess<T>? Member, object? Default, Type? ArrayOf)[] Sources,
+        (MemberAccess<T>? Member, object? Default, Type Type)[] Sources,
         MemberAccess<T>[] Fixed
     );
 }

@@ -19,10 +19,10 @@ internal sealed record HeldObject(object Value, string Name, string Digest, bool
 /// </summary>
 internal sealed class HeldObjects
 {
-    private const int DigestBytes = 6;
+    /// <summary>Writing each object of a cyclic graph by itself takes quadratic time.</summary>
+    public const int MostSeparateDigests = 1_000;
 
-    // Digesting each object of a cyclic graph takes quadratic time.
-    private const int MostSeparateDigests = 1_000;
+    private const int DigestBytes = 6;
 
     private readonly Dictionary<object, HeldObject> byValue = new(ReferenceEqualityComparer.Instance);
     private readonly Dictionary<string, HeldObject> byName = [];

@@ -15,7 +15,7 @@ internal sealed class StaticInstances<T>
     public StaticInstances(ShapeSet shapes, Shape shape, ObjectLayout<T> layout)
     {
         this.shapes = shapes;
-        format2Fields = shapes.IsFormat4 ? [] : layout.Singletons;
+        format2Fields = layout.Singletons;
         if (shapes.IsFormat4 && shape.HasIdentity && !shape.IsMutable)
         {
             (isConstant, isEnumeration) = (((IMemberwiseShape)shape).IsConstant, IsEnumeration(layout));
@@ -32,8 +32,12 @@ internal sealed class StaticInstances<T>
     /// <returns>Whether the name is enough. If the contents could change, they must follow.</returns>
     public bool TryWrite(ValueWriter writer, object value)
     {
-        var name = Array.Find(format2Fields, field => ReferenceEquals(field.GetValue(null), value))?.Name;
-        if (held?.Find(value) is { } one)
+        // Keys keep the rule of format 2: an upgrade re-encodes their copies, which lookups by a static instance must still find.
+        var isFormat2 = !shapes.IsFormat4 || writer.Usage == Usage.Key;
+        var name = isFormat2
+            ? Array.Find(format2Fields, field => ReferenceEquals(field.GetValue(null), value))?.Name
+            : null;
+        if (!isFormat2 && held?.Find(value) is { } one)
         {
             if (one.IsDirect && isConstant)
             {
@@ -83,9 +87,11 @@ internal sealed class StaticInstances<T>
 
     // Outside a state, a template such as `Ledger.Initial` must come back as a copy: its reader is about to change it.
     private static bool IsEnumeration(ObjectLayout<T> layout) =>
-        typeof(T).GetConstructors().Length == 0
-        || Array.TrueForAll(
+        Array.TrueForAll(
             layout.Members,
-            one => one.Shape.IsImmutable || one.Member.Type.Name.StartsWith("IReadOnly", StringComparison.Ordinal)
+            one =>
+                one.Shape.IsImmutable
+                || one.Member.Type.Name.StartsWith("IReadOnly", StringComparison.Ordinal)
+                || (one.Member.Type.IsArray && typeof(T).GetConstructors().Length == 0)
         );
 }
