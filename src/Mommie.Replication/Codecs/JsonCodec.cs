@@ -15,6 +15,9 @@ internal sealed class JsonCodec<T> : ICodec<T>
     private const int FirstSamples = 16;
     private const int SamplePeriod = 1024;
 
+    // System.Text.Json fills a set before its keys can be tested for collisions.
+    private const int MaxUncheckedBytes = 128 << 10;
+
     private static Shape<T>? exactShape;
     private static bool? hasFSharpParts;
 
@@ -39,6 +42,9 @@ internal sealed class JsonCodec<T> : ICodec<T>
 
     private static bool HasFSharpParts =>
         hasFSharpParts ??= ExactShape.Reachable().Any(part => FSharpCollections.IsPart(part.Type));
+
+    private static bool HasPredictableHashes =>
+        ExactShape.Reachable().Any(part => part.Type.GenericTypeArguments is [var key, ..] && key != typeof(string) && part.Type.Name is "HashSet`1" or "ImmutableHashSet`1" or "Dictionary`2" or "ConcurrentDictionary`2" or "ImmutableDictionary`2");
 
     private static ConcurrentDictionary<Usage, string?> Costs { get; } = new();
 
@@ -67,6 +73,11 @@ internal sealed class JsonCodec<T> : ICodec<T>
     public T Decode(ReadOnlySpan<byte> bytes, HeldObjects? held)
     {
         var context = CodecContext.Current ?? CodecContext.Latest;
+        if (context.IsInput && (context.IsLegacy || bytes is [LegacyMark, ..]) && bytes.Length > MaxUncheckedBytes && HasPredictableHashes)
+        {
+            throw new UnsupportedValueException($"a command with a set or dictionary may take {MaxUncheckedBytes} bytes in this encoding: upgrade the caller");
+        }
+
         var value = Decode(bytes, held, context);
 
         // System.Text.Json has none of the checks on input, and format 2 fills the fields of F#'s collections.

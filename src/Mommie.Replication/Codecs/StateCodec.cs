@@ -31,7 +31,6 @@ internal sealed class StateCodec<T>(object machine)
     {
         if (!IsFormat4)
         {
-            SurveyForUpgrade();
             return state;
         }
 
@@ -85,16 +84,6 @@ internal sealed class StateCodec<T>(object machine)
 
         codec.Check(state);
         return null;
-    }
-
-    // Commands may change static objects before the upgrade. A type that format 4 cannot handle must not stop an older service.
-    private static void SurveyForUpgrade()
-    {
-        try
-        {
-            VerifyingJson<T>.Shapes.Statics.ForState(VerifyingJson<T>.Shape, null);
-        }
-        catch (Exception e) when (LegacyJson.IsRefusal(e)) { }
     }
 
     // As opposed to a constant such as `Phase.Idle`, which commands replace and compare by reference.

@@ -4,6 +4,7 @@ using System.Numerics;
 using System.Reflection;
 using System.Text;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using Microsoft.FSharp.Collections;
 using Microsoft.FSharp.Core;
 using Mommie.Replication;
@@ -177,6 +178,9 @@ public sealed class Format4Tests
     }
 
     [Fact]
+    public void A_subclass_of_a_collection_gets_its_cache() => Assert.NotNull(Restored(new Tallies()).Cache);
+
+    [Fact]
     public void Replicas_in_one_process_do_not_share_a_static_initial_state()
     {
         var (one, other) = (new Holder<Ledger>(Ledger.Initial), new Holder<Ledger>(Ledger.Initial));
@@ -207,6 +211,8 @@ public sealed class Format4Tests
         Assert.Contains("cannot be written", RefusalOf(JsonValue.Create(double.NaN)));
         Assert.Contains("cannot be written", RefusalOf(JsonNode.Parse("""["\ud800"]""")));
         Assert.Contains("keys that can change", RefusalOf(keys));
+        Assert.Contains("keys that can change", RefusalOf<HashSet<Hinted>>([new("a"), new("a") { Hint = 1 }]));
+        Assert.Contains("a constructor that may refuse", RefusalOf(new Indexed("ann")));
     }
 
     [Fact]
@@ -371,6 +377,28 @@ public sealed class Format4Tests
         private Plan(string[] features) => Features = features;
 
         public string[] Features { get; }
+    }
+
+    private sealed record Hinted(string Name)
+    {
+        [JsonIgnore]
+        public int Hint { get; init; }
+    }
+
+    private sealed class Indexed
+    {
+        public Indexed(string owner) => (Name, Cache) = (owner.Trim(), []);
+
+        public string Name { get; }
+
+        [JsonIgnore]
+        public List<int> Cache { get; }
+    }
+
+    private sealed class Tallies : List<int>
+    {
+        [JsonIgnore]
+        public List<int> Cache { get; } = [];
     }
 
     private sealed class Player

@@ -141,7 +141,7 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
 
         var buckets =
             (int?)typeof(TCollection).GetMethod(nameof(HashSet<>.EnsureCapacity))?.Invoke(instance, [all.Count])
-            ?? int.MaxValue;
+            ?? new HashSet<int>().EnsureCapacity(all.Count);
         if (all.CountBy(item => (uint)items.HashOf(item) % (uint)buckets).Any(alike => alike.Value > MostAlike))
         {
             throw new UnsupportedValueException(

@@ -96,7 +96,7 @@ internal sealed class InputConstructor<T>
                 when new ArrayList(items.Cast<object?>().ToList()).ToArray(item) is var array => type.IsArray
                 ? array
                 : Activator.CreateInstance(type, [array]),
-            (not null, _) when IsNumber(type) => Convert.ChangeType(value, type, CultureInfo.InvariantCulture),
+            (not null, _) when IsInteger(type) => Convert.ChangeType(value, type, CultureInfo.InvariantCulture),
             _ => value,
         };
 
@@ -106,8 +106,8 @@ internal sealed class InputConstructor<T>
         : TypeNames.DefinitionOf(list) == typeof(List<>) ? list.GenericTypeArguments[0]
         : null;
 
-    private static bool IsNumber(Type type) =>
-        !type.IsEnum && Type.GetTypeCode(type) is >= TypeCode.SByte and <= TypeCode.Decimal;
+    private static bool IsInteger(Type type) =>
+        !type.IsEnum && Type.GetTypeCode(type) is >= TypeCode.SByte and <= TypeCode.UInt64;
 
     private static Type TypeOf(ParameterInfo parameter) =>
         parameter.ParameterType is { IsByRef: true } reference ? reference.GetElementType()! : parameter.ParameterType;
@@ -240,7 +240,7 @@ internal sealed class InputConstructor<T>
         && (
             ItemOf(wanted) is { } item
                 ? stored.IsAssignableTo(typeof(IEnumerable<>).MakeGenericType(item))
-                : IsNumber(wanted) && IsNumber(stored)
+                : IsInteger(wanted) && IsInteger(stored)
         );
 
     private bool Takes(ParameterInfo parameter, MemberAccess<T> member) =>

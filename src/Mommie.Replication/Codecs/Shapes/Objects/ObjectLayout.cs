@@ -80,6 +80,7 @@ internal sealed class ObjectLayout<T>
         || Array.Exists(Members, one => one.Member.Field is null)
         || (HasIgnored && Array.Exists(parameters, p => p.Member >= 0 && !Members[p.Member].Shape.IsImmutable))
             ? Audits.Callbacks
+        : HasIgnored && parameters.Length > 0 ? Audits.ConstructedCache((original, copy) => !LacksCache(original, copy) || Constructs(copy))
         : null;
 
     /// <summary>Runs the constructor on an object that has been read, so that it initialises the fields that were not.</summary>
@@ -121,6 +122,34 @@ internal sealed class ObjectLayout<T>
         }
 
         bool IsRead(int member) => isMissing?[member] != true || Members[member].Member.IsOptional;
+    }
+
+    /// <summary>Gives an instance of a collection's subclass its declared caches. Its constructor cannot run on it, since that would empty it.</summary>
+    public void CopyCaches(object instance)
+    {
+        if (typeof(T).GetConstructor(Any, [])?.Invoke(null) is { } fresh)
+        {
+            Caches().ForEach(field => field.SetValue(instance, field.GetValue(fresh)));
+        }
+    }
+
+    private static List<FieldInfo> Caches() => [.. StoredMember.Of(typeof(T)).Where(member => member.IsIgnored).Select(member => member.Field!)];
+
+    private static bool LacksCache(object original, object copy) =>
+        Caches().Exists(field => field.GetValue(original) is not null && field.GetValue(copy) is null);
+
+    // A cache may be missing because it is filled on first use, or because the constructor has refused the stored members.
+    private bool Constructs(object value)
+    {
+        try
+        {
+            Constructor!.Invoke(Array.ConvertAll(parameters, p => p.Member >= 0 ? Members[p.Member].Member.Field!.GetValue(value) : p.Default));
+            return true;
+        }
+        catch (TargetInvocationException)
+        {
+            return false;
+        }
     }
 
     private static bool Binds(ParameterInfo parameter, StoredMember member) =>

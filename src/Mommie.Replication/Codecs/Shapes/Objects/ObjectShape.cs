@@ -38,7 +38,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
     public override bool IsMutable =>
         !typeof(T).IsValueType && (Layout.BaseCollection is not null || !TypeTraits.IsReadonly(typeof(T)));
 
-    public override bool ComparesParts => TypeTraits.HasValueEquality(typeof(T));
+    public override bool ComparesParts => TypeTraits.HasValueEquality(typeof(T)) && !Layout.HasIgnored;
 
     bool IMemberwiseShape.IsConstant =>
         !IsMutable
@@ -196,6 +196,10 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         {
             ValueReader.EnterProperty(ref json, "$base"u8);
             collection.ReadInto(ref json, reader, instance);
+            if (shapes.IsFormat4 && Layout.HasIgnored)
+            {
+                Layout.CopyCaches(instance);
+            }
         }
 
         return (T)instance;

@@ -19,10 +19,10 @@ internal sealed record HeldObject(object Value, string Name, string Digest, bool
 /// </summary>
 internal sealed class HeldObjects
 {
-    /// <summary>Writing each object of a cyclic graph by itself takes quadratic time.</summary>
-    public const int MostSeparateDigests = 1_000;
-
     private const int DigestBytes = 6;
+
+    // Digesting each object of a cyclic graph takes quadratic time.
+    private const int MostSeparateDigests = 1_000;
 
     private readonly Dictionary<object, HeldObject> byValue = new(ReferenceEqualityComparer.Instance);
     private readonly Dictionary<string, HeldObject> byName = [];
@@ -137,7 +137,8 @@ internal sealed class HeldObjects
         }
         else
         {
-            foreach (var field in StoredMember.AllFieldsOf(type))
+            // The copy's delegates refer to the copy.
+            foreach (var field in StoredMember.AllFieldsOf(type).Where(field => !field.FieldType.IsAssignableTo(typeof(Delegate))))
             {
                 field.SetValue(held, field.GetValue(stored));
             }

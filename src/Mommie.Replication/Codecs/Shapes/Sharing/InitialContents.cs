@@ -16,7 +16,7 @@ internal sealed class InitialContents
     {
         coding = new(shapes, Usage.State) { Held = held };
         foreach (
-            var one in held.All.Take(HeldObjects.MostSeparateDigests).Where(one => !documents.ContainsKey(one.Value))
+            var one in held.All.Where(one => !documents.ContainsKey(one.Value))
         )
         {
             try
