@@ -47,9 +47,26 @@ let private openClaims (job: Job) ((result, refuted): Findings) : Outcome.Claim 
     let own =
         Outcome.Claim.NoErrors :: List.map Outcome.Claim.Invariant (goalNames job.Alone)
 
+    let listed =
+        [
+            for lemma in job.Typed.Proof |> Option.fold (fun _ proof -> proof.Lemmas) [] -> lemma.LemmaName
+        ]
+
+    // The file gives its proof, which is only unfinished. Scripts read what it waits for.
+    let isUnderWay (claim: Outcome.Claim) (obstacle: Outcome.Obstacle) : bool =
+        match obstacle with
+        | Outcome.Obstacle.Waiting lemmas ->
+            List.contains (ClaimReports.titleOf claim) listed
+            && lemmas
+               |> List.exists (fun lemma -> not (List.contains (Outcome.Claim.Invariant lemma) own))
+        | _ -> false
+
     [
         for claim, failure in failuresOf result do
-            let isFinal = failure.Obstacle.IsContradictory || failure.Obstacle.IsNoInstanceFound
+            let isFinal =
+                failure.Obstacle.IsContradictory
+                || failure.Obstacle.IsNoInstanceFound
+                || isUnderWay claim failure.Obstacle
 
             if List.contains claim own && not isFinal && not job.Cancel.IsCancellationRequested then
                 claim

@@ -69,10 +69,13 @@ let private attempt
         + (Digests.ofTexts [ task.Goal; task.StepName ]).Substring(0, 8)
         + $".{index}."
 
-    let asking (rounds: int, facts: Candidate list, given: Candidate list, offered: Candidate list list) =
+    let asking
+        (usable: Resource<Candidate> -> bool)
+        (rounds: int, facts: Candidate list, given: Candidate list, offered: Candidate list list)
+        =
         askInDetail
             session
-            { question (formulaWith facts) (resourcesOf (task.Itself @ given) offered) with
+            { question (formulaWith facts) (resourcesOf (task.Itself @ given) offered |> List.filter usable) with
                 Rounds = rounds
                 Assumed = facts
                 Prefix = Some prefix
@@ -80,12 +83,15 @@ let private attempt
                 Observed = List.map snd case.Duty.Names
             }
 
-    let rec first (attempts: (int * Candidate list * Candidate list * Candidate list list) list) =
-        match asking attempts.Head with
-        | (Satisfied _ | TooLarge), _ when not attempts.Tail.IsEmpty -> first attempts.Tail
+    let rec first
+        (usable: Resource<Candidate> -> bool)
+        (attempts: (int * Candidate list * Candidate list * Candidate list list) list)
+        =
+        match asking usable attempts.Head with
+        | (Satisfied _ | TooLarge), _ when not attempts.Tail.IsEmpty -> first usable attempts.Tail
         | answer -> answer
 
-    first
+    let attempts =
         [
             let isChosen = task.IsHinted || List.forall List.isEmpty tiers
             let given = if isChosen then List.concat tiers else recorded
@@ -104,6 +110,16 @@ let private attempt
             if not isChosen then
                 roundsWide, case.Facts, recorded, tiers
         ]
+
+    // Coincidences can lead a search astray that succeeds without them.
+    match first (fun _ -> true) attempts with
+    | TooLarge, _ as gaveUp ->
+        session.Discard()
+
+        match first (_.IsCoincidences >> not) attempts with
+        | Refuted _, _ as proved -> proved
+        | _ -> gaveUp
+    | answer -> answer
 
 /// Tries the task without the `excluded` lemmas. Raises OperationCanceledException when the problem is stopped.
 let discharge (session: Session) (recorded: string list) (excluded: Set<string>) (task: Task) : Outcome =

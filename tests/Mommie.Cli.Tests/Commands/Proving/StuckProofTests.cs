@@ -115,6 +115,28 @@ public sealed class StuckProofTests : IDisposable
         Expect(ExitCode.Ok, "Truthful +proved for every size +1 derived", Prove(program, proof, "--no-infer"));
     }
 
+    [Theory]
+    [InlineData("", "Small +proved")]
+    [InlineData("LEMMA Small", "Small +waiting for Low")]
+    public void Only_a_listed_invariant_waits_for_an_open_lemma(string entry, string verdict)
+    {
+        const string Program = """
+            PROGRAM Reports
+            ROLE Peer P;
+            NODE Peer IN P {
+              VAR Int stride <- 1; VAR Int a <- 0; VAR Int b <- 0;
+              TRANSITION Up FOR Int k IN { a } WHERE a < 2 @@{ a <- a + stride; stride <- 2 - stride; @@}
+              TRANSITION Copy FOR Int k IN { a } @@{ b <- a; @@}
+            }
+            INVARIANT Small : FORALL p IN P : p.b <= 2
+            """;
+        Expect(
+            entry == "" ? ExitCode.Ok : ExitCode.Undecided,
+            verdict,
+            Prove(Program, $"LEMMA Low : FORALL p IN P : p.a <= 2\n{entry}", "--invariant", "Small")
+        );
+    }
+
     [Fact]
     public void A_proof_file_keeps_what_is_inductive_without_it() =>
         Expect(
