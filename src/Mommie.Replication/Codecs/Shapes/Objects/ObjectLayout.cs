@@ -125,7 +125,7 @@ internal sealed class ObjectLayout<T>
     }
 
     /// <summary>Gives an instance of a collection's subclass its declared caches. Its constructor cannot run on it, since that would empty it.</summary>
-    public void CopyCaches(object instance)
+    public static void CopyCaches(object instance)
     {
         if (typeof(T).GetConstructor(Any, [])?.Invoke(null) is { } fresh)
         {

@@ -198,7 +198,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
             collection.ReadInto(ref json, reader, instance);
             if (shapes.IsFormat4 && Layout.HasIgnored)
             {
-                Layout.CopyCaches(instance);
+                ObjectLayout<T>.CopyCaches(instance);
             }
         }
 
