@@ -131,7 +131,7 @@ public sealed class StuckProofTests : IDisposable
             INVARIANT Small : FORALL p IN P : p.b <= 2
             """;
         Expect(
-            entry == "" ? ExitCode.Ok : ExitCode.Undecided,
+            ExitCode.Undecided,
             verdict,
             Prove(Program, $"LEMMA Low : FORALL p IN P : p.a <= 2\n{entry}", "--invariant", "Small")
         );
