@@ -44,7 +44,18 @@ internal sealed class JsonCodec<T> : ICodec<T>
         hasFSharpParts ??= ExactShape.Reachable().Any(part => FSharpCollections.IsPart(part.Type));
 
     private static bool HasPredictableHashes =>
-        ExactShape.Reachable().Any(part => part.Type.GenericTypeArguments is [var key, ..] && key != typeof(string) && part.Type.Name is "HashSet`1" or "ImmutableHashSet`1" or "Dictionary`2" or "ConcurrentDictionary`2" or "ImmutableDictionary`2");
+        ExactShape
+            .Reachable()
+            .Any(part =>
+                part.Type.GenericTypeArguments is [var key, ..]
+                && key != typeof(string)
+                && part.Type.Name
+                    is "HashSet`1"
+                        or "ImmutableHashSet`1"
+                        or "Dictionary`2"
+                        or "ConcurrentDictionary`2"
+                        or "ImmutableDictionary`2"
+            );
 
     private static ConcurrentDictionary<Usage, string?> Costs { get; } = new();
 
@@ -73,9 +84,16 @@ internal sealed class JsonCodec<T> : ICodec<T>
     public T Decode(ReadOnlySpan<byte> bytes, HeldObjects? held)
     {
         var context = CodecContext.Current ?? CodecContext.Latest;
-        if (context.IsInput && (context.IsLegacy || bytes is [LegacyMark, ..]) && bytes.Length > MaxUncheckedBytes && HasPredictableHashes)
+        if (
+            context.IsInput
+            && (context.IsLegacy || bytes is [LegacyMark, ..])
+            && bytes.Length > MaxUncheckedBytes
+            && HasPredictableHashes
+        )
         {
-            throw new UnsupportedValueException($"a command with a set or dictionary may take {MaxUncheckedBytes} bytes in this encoding: upgrade the caller");
+            throw new UnsupportedValueException(
+                $"a command with a set or dictionary may take {MaxUncheckedBytes} bytes in this encoding: upgrade the caller"
+            );
         }
 
         var value = Decode(bytes, held, context);

@@ -80,7 +80,8 @@ internal sealed class ObjectLayout<T>
         || Array.Exists(Members, one => one.Member.Field is null)
         || (HasIgnored && Array.Exists(parameters, p => p.Member >= 0 && !Members[p.Member].Shape.IsImmutable))
             ? Audits.Callbacks
-        : HasIgnored && parameters.Length > 0 ? Audits.ConstructedCache((original, copy) => !LacksCache(original, copy) || Constructs(copy))
+        : HasIgnored && parameters.Length > 0
+            ? Audits.ConstructedCache((original, copy) => !LacksCache(original, copy) || Constructs(copy))
         : null;
 
     /// <summary>Runs the constructor on an object that has been read, so that it initialises the fields that were not.</summary>
@@ -133,7 +134,8 @@ internal sealed class ObjectLayout<T>
         }
     }
 
-    private static List<FieldInfo> Caches() => [.. StoredMember.Of(typeof(T)).Where(member => member.IsIgnored).Select(member => member.Field!)];
+    private static List<FieldInfo> Caches() =>
+        [.. StoredMember.Of(typeof(T)).Where(member => member.IsIgnored).Select(member => member.Field!)];
 
     private static bool LacksCache(object original, object copy) =>
         Caches().Exists(field => field.GetValue(original) is not null && field.GetValue(copy) is null);
@@ -143,7 +145,12 @@ internal sealed class ObjectLayout<T>
     {
         try
         {
-            Constructor!.Invoke(Array.ConvertAll(parameters, p => p.Member >= 0 ? Members[p.Member].Member.Field!.GetValue(value) : p.Default));
+            Constructor!.Invoke(
+                Array.ConvertAll(
+                    parameters,
+                    p => p.Member >= 0 ? Members[p.Member].Member.Field!.GetValue(value) : p.Default
+                )
+            );
             return true;
         }
         catch (TargetInvocationException)

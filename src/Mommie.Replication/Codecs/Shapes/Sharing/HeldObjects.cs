@@ -138,7 +138,11 @@ internal sealed class HeldObjects
         else
         {
             // The copy's delegates refer to the copy.
-            foreach (var field in StoredMember.AllFieldsOf(type).Where(field => !field.FieldType.IsAssignableTo(typeof(Delegate))))
+            foreach (
+                var field in StoredMember
+                    .AllFieldsOf(type)
+                    .Where(field => !field.FieldType.IsAssignableTo(typeof(Delegate)))
+            )
             {
                 field.SetValue(held, field.GetValue(stored));
             }

@@ -15,9 +15,7 @@ internal sealed class InitialContents
     public InitialContents(ShapeSet shapes, HeldObjects held)
     {
         coding = new(shapes, Usage.State) { Held = held };
-        foreach (
-            var one in held.All.Where(one => !documents.ContainsKey(one.Value))
-        )
+        foreach (var one in held.All.Where(one => !documents.ContainsKey(one.Value)))
         {
             try
             {

@@ -62,7 +62,11 @@ internal static class Audits
         );
 
     public static Audit ConstructedCache(Func<object, object, bool> hasCaches) =>
-        new("has a cache, and a constructor that may refuse its stored members", "add a constructor without parameters, which may be private", (_, a, b) => hasCaches(a, b));
+        new(
+            "has a cache, and a constructor that may refuse its stored members",
+            "add a constructor without parameters, which may be private",
+            (_, a, b) => hasCaches(a, b)
+        );
 
     public static Audit CollectionSubclass(Type root) =>
         new($"holds a subclass of {TypeNames.Short(root)}", "keep the collection in a field instead");
