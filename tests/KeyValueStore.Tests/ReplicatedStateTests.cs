@@ -1,11 +1,11 @@
 using System.Text;
 using System.Threading.Channels;
 using Mommie.Replication;
-using Mommie.Replication.Backups;
 using Mommie.Replication.Clients;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Directories;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
-using Mommie.Replication.Replicas;
 using Mommie.Runtime.Wire;
 using Xunit;
 using static KeyValueStore.Tests.DirectReplica;

@@ -145,7 +145,7 @@ internal sealed class EpochRoute : IDisposable
         var (next, patience) = (choice.First, FirstHedgeMilliseconds);
         for (var pulse = changed.Next; !Closing.IsCancellationRequested && !isAbandoned(); pulse = changed.Next)
         {
-            var host = AdmittedFrom(next).Find(h => Epoch.Witnesses == 1 || h.Admission.Connection is LocalConnection);
+            var host = AdmittedFrom(next).Find(h => Epoch.Witnesses == 1 || h.Admission.Connection.IsLocal);
             if (ordersQueries || IsDenied || (host.Admission is null && Epoch.Witnesses > 1))
             {
                 return new(AnswerStatus.Outdated, default);
@@ -280,7 +280,7 @@ internal sealed class EpochRoute : IDisposable
     private async Task<HostConnection> ConnectAsync(string address, Member member)
     {
         var remote = await HostConnection.OpenAsync(address, Epoch.Tag, Closing).ConfigureAwait(false);
-        if (member.Name != owner.OwnReplica || HostServer.ConnectLocally(address, Epoch, member) is not { } local)
+        if (member.Name != owner.OwnReplica || LocalHosts.Connect(address, Epoch, member) is not { } local)
         {
             return remote;
         }

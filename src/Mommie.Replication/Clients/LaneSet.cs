@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
-using Mommie.Replication.Hosting;
+using Mommie.Replication.Directories;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Protocols;
 using Mommie.Runtime;

@@ -1,10 +1,10 @@
 using Microsoft.Extensions.Logging;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
-using Mommie.Replication.Hosting;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
-using Mommie.Replication.Replicas;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Nodes;
 using Mommie.Runtime.Nodes;

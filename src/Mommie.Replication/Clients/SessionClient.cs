@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
-using Mommie.Replication.Handovers;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
 using Mommie.Replication.Sessions;

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text.Json.Serialization;
-using Mommie.Replication.Protocols;
 using Mommie.Runtime.Modules.Plans;
 
 namespace Mommie.Replication.Epochs;
@@ -61,6 +60,7 @@ internal sealed record Configuration
     /// <summary>The configuration of an epoch whose keys a dealer has made.</summary>
     public static Configuration First(
         Plan plan,
+        int maxByzantine,
         IReadOnlyList<Member> members,
         Caller @operator,
         IReadOnlyList<Caller> callers
@@ -72,7 +72,7 @@ internal sealed record Configuration
             Serial = 0,
             Predecessor = plan.Epoch,
             Program = plan.Program,
-            MaxByzantine = ServiceProtocol.Of(plan).MaxByzantine(members.Count),
+            MaxByzantine = maxByzantine,
             Members = members,
             Operator = @operator,
             Callers = callers,

@@ -1,8 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
-using Mommie.Replication.Handovers;
-using Mommie.Replication.Network;
 using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;

@@ -1,7 +1,8 @@
 using System.Collections.Concurrent;
 using Mommie.Replication.Clients;
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
-using Mommie.Replication.Handovers;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
 using Mommie.Replication.Protocols;

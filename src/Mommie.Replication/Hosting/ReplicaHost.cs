@@ -1,12 +1,12 @@
 using System.Collections.Immutable;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
-using Mommie.Replication.Handovers;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
 using Mommie.Replication.Protocols;
-using Mommie.Replication.Replicas;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Hosting.Monitoring;

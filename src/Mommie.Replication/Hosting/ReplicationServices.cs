@@ -3,8 +3,9 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Mommie.Replication.Codecs.Shapes;
+using Mommie.Replication.Directories;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Hosting;
-using Mommie.Replication.Replicas;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Nodes;
 

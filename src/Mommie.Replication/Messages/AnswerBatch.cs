@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Security.Cryptography;
 using System.Text;
+using Mommie.Replication.Codecs;
 using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Wire;
 

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Mommie.Replication.Codecs;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Messages;
@@ -12,7 +13,7 @@ internal enum CallKind : byte
     /// <summary>Payload: the version.</summary>
     Upgrade,
 
-    /// <summary>Payload: whether the service closes. Answer: a <see cref="Backups.BackupHeader"/>.</summary>
+    /// <summary>Payload: whether the service closes. Answer: a <c>BackupHeader</c>.</summary>
     BeginBackup,
 
     /// <summary>Payload: the backup's position, and an offset. Answer: the next part of its content.</summary>
@@ -33,31 +34,31 @@ internal enum CallKind : byte
     /// <summary>Has no effect. Unknown in format 1, and so rejected there. Answer: from format 4 on, the format as a byte.</summary>
     AskFormat,
 
-    /// <summary>Raises the format to 3. Payload and answer: the first <see cref="Epochs.Epoch"/>.</summary>
+    /// <summary>Raises the format to 3. Payload and answer: the first <c>Epoch</c>.</summary>
     Adopt,
 
     /// <summary>Payload: the key of the credential of an upgraded service's client. Answer: the first epoch.</summary>
     Enrol,
 
-    /// <summary>Payload: an <see cref="Sessions.Envelope"/>. Answer: a <see cref="Sessions.Receipt"/>.</summary>
+    /// <summary>Payload: an <c>Envelope</c>. Answer: a <c>Receipt</c>.</summary>
     Session,
 
     /// <summary>Payload: the clock of the lane's host.</summary>
     Tick,
 
-    /// <summary>Payload: an <see cref="Epochs.Certificate"/>.</summary>
+    /// <summary>Payload: an <c>Certificate</c>.</summary>
     Certificate,
 
     /// <summary>The op's further pages are chunks of a state. Payload: how many of them are branches.</summary>
     Import,
 
-    /// <summary>Payload: an <see cref="Epochs.Proposal"/>.</summary>
+    /// <summary>Payload: an <c>Proposal</c>.</summary>
     Propose,
 
     /// <summary>Drops the proposal. Answer: as for <see cref="Describe"/>.</summary>
     Abandon,
 
-    /// <summary>Answer: a <see cref="Handovers.HandoverProgress"/>.</summary>
+    /// <summary>Answer: a <c>HandoverProgress</c>.</summary>
     Describe,
 
     /// <summary>Has no effect. Answer: its position, which follows every call that was answered before it was sent.</summary>

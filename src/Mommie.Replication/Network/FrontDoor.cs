@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net.Sockets;
 using System.Threading.Channels;
+using Mommie.Replication.Epochs;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Connections;
 

@@ -19,6 +19,9 @@ internal abstract class HostConnection(string pin) : IDisposable
     /// <summary>The hash of the host's key. Unless it is the expected one, only signed answers count and nothing secret is sent.</summary>
     public string Pin => pin;
 
+    /// <summary>Whether the host runs in this process.</summary>
+    public virtual bool IsLocal => false;
+
     /// <summary>Completes when the connection has ended, and never fails.</summary>
     public abstract Task Closed { get; }
 

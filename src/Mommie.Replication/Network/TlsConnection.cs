@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net.Security;
+using Mommie.Replication.Epochs;
 using Mommie.Replication.Messages;
 
 namespace Mommie.Replication.Network;

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Mommie.Replication.Replicas;
+using Mommie.Replication.Execution;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Nodes;

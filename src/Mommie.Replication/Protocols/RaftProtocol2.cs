@@ -1,5 +1,5 @@
+using Mommie.Replication.Execution;
 using Mommie.Replication.Generated.Raft2;
-using Mommie.Replication.Replicas;
 using Mommie.Runtime;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Wire;

@@ -1,5 +1,5 @@
+using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
-using Mommie.Replication.Replicas;
 using Mommie.Runtime;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text;
 using Microsoft.Extensions.Logging;
 using Microsoft.Win32.SafeHandles;
+using Mommie.Replication.Directories;
 using Mommie.Runtime.Hosting.Observing;
 
 namespace Mommie.Replication.Replicas;

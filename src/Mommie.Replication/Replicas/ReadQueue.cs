@@ -1,5 +1,6 @@
 using System.Buffers;
-using Mommie.Replication.Handovers;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Protocols;
 using Mommie.Runtime.Hosting.Nodes;

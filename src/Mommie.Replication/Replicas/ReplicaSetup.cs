@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Logging;
-using Mommie.Replication.Backups;
 using Mommie.Replication.Codecs;
-using Mommie.Replication.Handovers;
-using Mommie.Replication.Hosting;
+using Mommie.Replication.Directories;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Execution;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Nodes;
 

@@ -1,8 +1,10 @@
 using System.Buffers;
 using System.Diagnostics;
 using Microsoft.Extensions.Logging;
-using Mommie.Replication.Handovers;
-using Mommie.Replication.Hosting;
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Directories;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Protocols;
 using Mommie.Runtime;

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Handovers;
-using Mommie.Replication.Sessions;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Replicas;

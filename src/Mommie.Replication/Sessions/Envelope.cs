@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Messages;
 

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Text;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
-using Mommie.Replication.Messages;
 
 namespace Mommie.Replication.Sessions;
 

@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using Mommie.Replication.Messages;
+using Mommie.Replication.Codecs;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.State;

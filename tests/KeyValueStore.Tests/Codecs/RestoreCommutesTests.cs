@@ -5,8 +5,8 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Mommie.Replication;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
-using Mommie.Replication.Replicas;
 using Xunit;
 using CallAnswer = Mommie.Replication.Messages.Answer;
 

@@ -1,7 +1,7 @@
 using Mommie.Replication;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
-using Mommie.Replication.Replicas;
 using CallAnswer = Mommie.Replication.Messages.Answer;
 
 namespace KeyValueStore.Tests;

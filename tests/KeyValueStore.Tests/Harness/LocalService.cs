@@ -2,6 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Mommie.Replication;
+using Mommie.Replication.Directories;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Protocols;
 using Mommie.Runtime.Hosting;

@@ -1,9 +1,9 @@
 using System.Text;
 using Mommie.Replication;
 using Mommie.Replication.Epochs;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Handovers;
 using Mommie.Replication.Messages;
-using Mommie.Replication.Replicas;
 using Mommie.Replication.Sessions;
 using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Wire;

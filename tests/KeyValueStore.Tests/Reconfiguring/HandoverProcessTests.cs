@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using KeyValueStore.Tests.Linearizability;
 using Mommie.Replication;
-using Mommie.Replication.Backups;
+using Mommie.Replication.Directories;
+using Mommie.Replication.Execution;
 using Xunit;
 
 namespace KeyValueStore.Tests.Reconfiguring;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using Mommie.Replication.Handovers;
+using Mommie.Replication.Epochs;
 using Mommie.Replication.Hosting;
 
 namespace KeyValueStore.Tests.Reconfiguring;

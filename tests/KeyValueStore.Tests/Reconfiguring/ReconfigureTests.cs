@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using Mommie.Replication;
-using Mommie.Replication.Clients;
 using Mommie.Replication.Epochs;
+using Mommie.Replication.Operating;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Modules.Keys;
 using Xunit;

@@ -2,7 +2,7 @@ using System.CommandLine;
 using Mommie.Cli.Options;
 using Mommie.Cli.Rendering;
 using Mommie.Replication.Codecs;
-using Mommie.Replication.Hosting;
+using Mommie.Replication.Directories;
 using Mommie.Replication.Protocols;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Tooling.Input;

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using Mommie.Api;
 using Mommie.Cli.Rendering;
-using Mommie.Replication.Backups;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Directories;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Protocols;
-using Mommie.Replication.Replicas;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
 using Mommie.Tooling.Input;

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using Mommie.Api;
 using Mommie.Cli.Rendering;
-using Mommie.Replication.Backups;
-using Mommie.Replication.Clients;
+using Mommie.Replication.Execution;
+using Mommie.Replication.Operating;
 using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Nodes;
 using Mommie.Tooling.Input;

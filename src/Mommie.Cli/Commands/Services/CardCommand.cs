@@ -1,9 +1,8 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
 using Mommie.Cli.Rendering;
-using Mommie.Replication.Clients;
+using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
-using Mommie.Replication.Hosting;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
 using Mommie.Tooling;

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Mommie.Replication.Clients;
+using Mommie.Replication.Operating;
 
 namespace Mommie.Cli.Commands;
 

@@ -1,7 +1,7 @@
-using Mommie.Replication.Clients;
+using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
-using Mommie.Replication.Hosting;
 using Mommie.Replication.Network;
+using Mommie.Replication.Operating;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Tooling.Input;
 

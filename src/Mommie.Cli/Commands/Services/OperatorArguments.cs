@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Mommie.Api;
 using Mommie.Cli.Rendering;
 using Mommie.Replication;
-using Mommie.Replication.Clients;
+using Mommie.Replication.Operating;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Nodes;

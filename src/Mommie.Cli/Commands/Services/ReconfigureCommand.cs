@@ -3,9 +3,10 @@ using Mommie.Cli.Options;
 using Mommie.Cli.Rendering;
 using Mommie.Replication;
 using Mommie.Replication.Clients;
+using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
-using Mommie.Replication.Hosting;
 using Mommie.Replication.Network;
+using Mommie.Replication.Operating;
 using Mommie.Tooling;
 using Mommie.Tooling.Input;
 

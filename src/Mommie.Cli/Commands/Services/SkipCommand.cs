@@ -1,8 +1,7 @@
 using System.CommandLine;
 using Mommie.Api;
 using Mommie.Cli.Rendering;
-using Mommie.Replication.Hosting;
-using Mommie.Replication.Replicas;
+using Mommie.Replication.Directories;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Nodes;
 using Mommie.Tooling.Input;

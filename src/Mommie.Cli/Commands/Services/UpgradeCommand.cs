@@ -1,8 +1,8 @@
 using System.CommandLine;
-using Mommie.Replication.Clients;
 using Mommie.Replication.Codecs;
-using Mommie.Replication.Hosting;
-using Mommie.Replication.Replicas;
+using Mommie.Replication.Directories;
+using Mommie.Replication.Execution;
+using Mommie.Replication.Operating;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Tooling.Input;
 

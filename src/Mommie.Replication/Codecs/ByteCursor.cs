@@ -1,0 +1,75 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using System.Text;
+
+namespace Mommie.Replication.Codecs;
+
+/// <summary>Reads little-endian integers and length-prefixed blocks. Throws <see cref="InvalidDataException"/> past the end.</summary>
+internal struct ByteCursor(ReadOnlyMemory<byte> bytes)
+{
+    private ReadOnlyMemory<byte> rest = bytes;
+
+    public readonly bool IsAtEnd => rest.IsEmpty;
+
+    public byte ReadByte() => Read(1).Span[0];
+
+    public int ReadInt32() => BinaryPrimitives.ReadInt32LittleEndian(Read(sizeof(int)).Span);
+
+    public long ReadInt64() => BinaryPrimitives.ReadInt64LittleEndian(Read(sizeof(long)).Span);
+
+    public ReadOnlyMemory<byte> ReadBlock() => Read(ReadInt32());
+
+    public string ReadText() => Encoding.UTF8.GetString(ReadBlock().Span);
+
+    public Guid ReadGuid() => new(Read(16).Span);
+
+    private ReadOnlyMemory<byte> Read(int count)
+    {
+        if (count < 0 || count > rest.Length)
+        {
+            throw new InvalidDataException($"expected {count} more bytes, found {rest.Length}");
+        }
+
+        var part = rest[..count];
+        rest = rest[count..];
+        return part;
+    }
+}
+
+/// <summary>Writes what <see cref="ByteCursor"/> reads.</summary>
+internal static class BufferWriting
+{
+    public static void WriteByte(this ArrayBufferWriter<byte> buffer, byte value)
+    {
+        buffer.GetSpan(1)[0] = value;
+        buffer.Advance(1);
+    }
+
+    /// <summary>Unlike the extension method of <see cref="IBufferWriter{T}"/>, it makes no interface calls.</summary>
+    public static void WriteBytes(this ArrayBufferWriter<byte> buffer, ReadOnlySpan<byte> bytes)
+    {
+        if (!bytes.IsEmpty)
+        {
+            bytes.CopyTo(buffer.GetSpan(bytes.Length));
+            buffer.Advance(bytes.Length);
+        }
+    }
+
+    public static void WriteInt32(this ArrayBufferWriter<byte> buffer, int value)
+    {
+        BinaryPrimitives.WriteInt32LittleEndian(buffer.GetSpan(sizeof(int)), value);
+        buffer.Advance(sizeof(int));
+    }
+
+    public static void WriteInt64(this ArrayBufferWriter<byte> buffer, long value)
+    {
+        BinaryPrimitives.WriteInt64LittleEndian(buffer.GetSpan(sizeof(long)), value);
+        buffer.Advance(sizeof(long));
+    }
+
+    public static void WriteBlock(this ArrayBufferWriter<byte> buffer, ReadOnlySpan<byte> block)
+    {
+        buffer.WriteInt32(block.Length);
+        buffer.WriteBytes(block);
+    }
+}

@@ -1,0 +1,113 @@
+using Microsoft.Extensions.Logging;
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Messages;
+using Mommie.Replication.State;
+using Mommie.Runtime.Hosting.Observing;
+using Mommie.Runtime.Wire;
+
+namespace Mommie.Replication.Execution;
+
+/// <summary>Turns a typed state machine into one over bytes, and a command's exceptions into error answers.</summary>
+internal sealed class CommandExecutor<TCommand, TResult>(
+    IStateMachine<TCommand, TResult> machine,
+    ICodec<TCommand>? commandCodec,
+    ICodec<TResult>? resultCodec,
+    string node,
+    ILogger logger
+) : ICommandExecutor
+{
+    // Not a setting: replicas must agree on it.
+    private const int MaxResultBytes = 2 << 20;
+
+    private readonly ICodec<TCommand> commands = JsonCodec<TCommand>.For(Usage.Command, commandCodec);
+    private readonly ICodec<TResult> results = resultCodec ?? Codec.Json<TResult>();
+    private readonly LogLimiter limiter = new();
+
+    public int LatestVersion => machine.LatestVersion;
+
+    public ICheckedState? Checked => machine is ICheckedState { NeedsCheck: true } state ? state : null;
+
+    public Answer Apply(Call call) => Run(call, isQuery: false);
+
+    public Answer Query(Call query) => Run(query, isQuery: true);
+
+    public IReadOnlyList<Page> Snapshot() => machine.Snapshot();
+
+    public void Restore(IReadOnlyList<Page> pages) => machine.Restore(pages);
+
+    public void UseVersion(int version) => machine.UseVersion(version);
+
+    // Exceptions are classified after the stack has unwound, when what the command allocated can be collected.
+    private Answer Run(Call call, bool isQuery)
+    {
+        var (status, step) = (AnswerStatus.Rejected, "the replicas cannot decode the command");
+        try
+        {
+            var command = Decode(call);
+            (status, step) = (AnswerStatus.Failed, null);
+            var result = isQuery ? machine.Query(command) : machine.Apply(command);
+            step = "the command was executed, but its result cannot be serialised";
+            return Encode(call, result);
+        }
+        catch (CommandRejectedException e) when (step is null)
+        {
+            return Answer.Reject(e.Message);
+        }
+        catch (Exception e)
+        {
+            // A caller chooses the bytes, and so any exception that the application's codec can throw.
+            var isInput = status == AnswerStatus.Rejected && CodecContext.Current is { IsFormat4: true };
+            if (!isQuery && (isInput ? LocalFaults.Includes(e) : MachineFaults.Includes(e)))
+            {
+                throw;
+            }
+
+            return Error(status, step ?? $"the state machine threw {e.GetType().Name}", e);
+        }
+    }
+
+    // Clients of earlier releases still call in their own formats. Null for that of the service.
+    private static CodecContext? FormatOf(Call call, bool isInput) =>
+        (call.Kind, CodecContext.Current) switch
+        {
+            (CallKind.Command, { IsFormat4: true }) when isInput => CodecContext.LegacyInput,
+            (CallKind.Command, { IsLegacy: false }) => CodecContext.OfOldClient,
+            (CallKind.ExactCommand, { IsFormat4: true }) => isInput ? CodecContext.ExactInput : CodecContext.Exact,
+            (_, { IsFormat4: true }) when isInput => CodecContext.Input,
+            _ => null,
+        };
+
+    private TCommand Decode(Call call)
+    {
+        using var scope = FormatOf(call, isInput: true)?.Enter();
+        return commands.Decode(call.Payload.Span);
+    }
+
+    private Answer Encode(Call call, TResult result)
+    {
+        using var scope = FormatOf(call, isInput: false)?.Enter();
+        var bytes = results.Encode(result);
+        return bytes.Length <= MaxResultBytes
+            ? Answer.Ok(bytes)
+            : Answer.Error(
+                AnswerStatus.Failed,
+                $"the command was executed, but its result takes {bytes.Length} bytes and the limit is {MaxResultBytes}"
+            );
+    }
+
+    // An exception's own message may vary with the runtime and the locale, so answers include only the codec's.
+    private Answer Error(AnswerStatus status, string reason, Exception cause)
+    {
+        if (limiter.Allows(TimeSpan.FromMilliseconds(Environment.TickCount64)))
+        {
+            ReplicationLog.CommandFailed(logger, node, reason, cause);
+        }
+
+        return Answer.Error(
+            status,
+            cause is UnsupportedValueException && CodecContext.Current is not { IsLegacy: true }
+                ? $"{reason}: {cause.Message}"
+                : $"{reason}; the replicas' logs have the details"
+        );
+    }
+}

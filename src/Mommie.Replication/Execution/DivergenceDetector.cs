@@ -1,0 +1,40 @@
+using Microsoft.Extensions.Logging;
+using Mommie.Replication.Messages;
+using Mommie.Runtime.Hosting.Observing;
+
+namespace Mommie.Replication.Execution;
+
+/// <summary>
+/// Logs when two outcomes of one position differ. A client sees the outcomes in all replies; a replica of format 1 sees its
+/// own, and those that clients report. Reports are not authenticated, so they never stop a node.
+/// </summary>
+internal sealed class DivergenceDetector(string node, ILogger logger)
+{
+    private const int Window = 1024;
+
+    private readonly Outcome[] recent = new Outcome[Window];
+    private readonly LogLimiter limiter = new();
+    private readonly Lock gate = new();
+
+    public void Observe(Outcome outcome)
+    {
+        if (outcome.Position <= 0)
+        {
+            return;
+        }
+
+        lock (gate)
+        {
+            ref var known = ref recent[outcome.Position % Window];
+            if (known.Position != outcome.Position)
+            {
+                known = outcome;
+            }
+            else if (known != outcome && limiter.Allows(TimeSpan.FromMilliseconds(Environment.TickCount64)))
+            {
+                var what = known.Answers != outcome.Answers ? "answers" : "states";
+                ReplicationLog.Diverged(logger, node, what, outcome.Position, "");
+            }
+        }
+    }
+}

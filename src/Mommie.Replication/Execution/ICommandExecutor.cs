@@ -1,0 +1,11 @@
+using Mommie.Replication.Messages;
+using Mommie.Replication.State;
+
+namespace Mommie.Replication.Execution;
+
+/// <summary>The user's state machine, over encoded commands.</summary>
+internal interface ICommandExecutor : IStateMachine<Call, Answer>
+{
+    /// <summary>Null if no command can make a later snapshot fail, as far as the library knows.</summary>
+    ICheckedState? Checked { get; }
+}

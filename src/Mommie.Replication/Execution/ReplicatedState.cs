@@ -1,0 +1,413 @@
+using System.Buffers.Binary;
+using Microsoft.Extensions.Logging;
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Handovers;
+using Mommie.Replication.Messages;
+using Mommie.Replication.Sessions;
+using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Wire;
+
+namespace Mommie.Replication.Execution;
+
+/// <summary>
+/// The application that the protocol replicates: the user's state machine, its format and version, the backup in progress
+/// and, from format 3 on, its sessions and epoch. It executes batches of calls.
+/// </summary>
+/// <param name="machine">The user's state machine.</param>
+/// <param name="node">The name of this replica.</param>
+/// <param name="operatorName">The only client that may upgrade or back up.</param>
+/// <param name="logger">The log.</param>
+internal sealed class ReplicatedState(MachineRunner machine, string node, string operatorName, ILogger logger)
+    : IReplicatedState,
+        ISessionApplication
+{
+    // Execution of a batch ends once its answers take this much.
+    private const int AnswerBudget = 256 << 10;
+    private const int StateDigestPeriod = 1024;
+
+    private static readonly Answer ClosedAnswer = Answer.Error(
+        AnswerStatus.Closed,
+        "a final backup has closed this service; use the one restored from it"
+    );
+
+    private readonly DivergenceDetector reports = new(node, logger);
+    private bool isClosed;
+    private PinnedSnapshot? pinned;
+
+    // The state that a staging epoch has already restored into the machine.
+    private PagedValue? rehearsed;
+
+    /// <summary>The initial state of a restored epoch. It is read on first use, unless a snapshot has replaced it by then.</summary>
+    public Func<Backup>? Origin { private get; set; }
+
+    /// <summary>The positions of the batches that the operator has skipped.</summary>
+    public HashSet<long> Skipped { private get; set; } = new HashSet<long>();
+
+    public MachineRunner Machine => machine;
+
+    /// <summary>How many batches have been executed.</summary>
+    public long Position { get; private set; }
+
+    /// <summary>Null before format 3.</summary>
+    public EpochState? Epoch { get; private set; }
+
+    public SessionTable Sessions { get; private set; } = new();
+
+    /// <summary>Is given the digest and the final answer of each envelope.</summary>
+    public Action<byte[], Answer>? Observer { private get; set; }
+
+    // While an epoch is staging, its machine holds at most a rehearsal, in which replicas differ.
+    public int Format =>
+        Epoch is null ? machine.Format
+        : Epoch.Staged is null ? Math.Max(machine.Format, ServiceHeader.SessionFormat)
+        : ServiceHeader.SessionFormat;
+
+    private bool IsVerifying => machine.Format == CodecContext.LatestFormat;
+
+    /// <summary>Enters format 3, with no sessions.</summary>
+    public void Begin(EpochRecord? record)
+    {
+        (Epoch, Sessions) = (record is null ? null : new(record), new());
+        Sessions.Admit(record?.Phase == Phase.Serving ? record.Own.Configuration.Callers : []);
+    }
+
+    public PagedValue Execute(string client, PagedValue op)
+    {
+        LoadOrigin();
+        var answers = Run(new(client, client == operatorName, Skipped.Contains(Position + 1), op));
+
+        // Often at first, so that a non-deterministic state machine shows in development; rarely later, when it costs more.
+        var isSampled = long.IsPow2(Position) || Position % StateDigestPeriod == 0;
+        var result = AnswerBatch.Of(Position, isSampled ? StateDigest() : 0, answers);
+        reports.Observe(machine.IsLegacy ? result.Outcome : default);
+        return result.Encode();
+    }
+
+    public PagedValue Snapshot()
+    {
+        LoadOrigin();
+        return Capture(Epoch?.Snapshot() ?? []);
+    }
+
+    public void Restore(PagedValue snapshot)
+    {
+        var parts = ServiceSnapshot.Split(snapshot);
+        (Origin, rehearsed, Epoch) = (null, null, parts.Sessions is null ? null : EpochState.Restore(parts.Epoch));
+        RestoreLibrary(parts);
+        if (Epoch?.Staged is null)
+        {
+            RestoreMachine(parts);
+        }
+    }
+
+    // The backup of a restored epoch stays unread.
+    public Action CaptureReset()
+    {
+        var (origin, empty) = (Origin, Capture(Epoch?.Snapshot() ?? []));
+        return () =>
+        {
+            Restore(empty);
+            Origin = origin;
+        };
+    }
+
+    /// <summary>Answers queries until the answers fill a message. It changes nothing.</summary>
+    public List<Answer> Query(List<Call> queries)
+    {
+        LoadOrigin();
+        using var scope = machine.Enter();
+        return RunCalls(queries, query => isClosed ? ClosedAnswer : machine.Query(query));
+    }
+
+    PagedValue IPortableState.Export() => Capture([]);
+
+    void IPortableState.Rehearse(PagedValue state)
+    {
+        var parts = ServiceSnapshot.Split(state);
+        SessionTable.Restore(parts.Sessions!);
+        RestoreMachine(parts);
+        rehearsed = state;
+    }
+
+    void IPortableState.Open(PagedValue state, Configuration configuration)
+    {
+        var (parts, staged) = (ServiceSnapshot.Split(state), Position);
+        if (!ReferenceEquals(rehearsed, state))
+        {
+            RestoreMachine(parts);
+        }
+
+        RestoreLibrary(parts);
+        (Position, rehearsed) = (Position + staged, null);
+        Sessions.Admit(configuration.Callers);
+        Sessions.Clock.HandOver(configuration);
+    }
+
+    List<Answer> ISessionApplication.Run(bool isOperator, List<Call> calls, Func<Call, Answer?> intercept) =>
+        RunChecked(isOperator, calls, call => intercept(call) ?? Execute(isOperator, knowsFormat2: true, call));
+
+    public void LoadOrigin()
+    {
+        if (Origin?.Invoke() is { } backup)
+        {
+            Origin = null;
+            Load(backup.Header, backup.Pages);
+        }
+    }
+
+    /// <summary>A digest of the whole state; 0 if the state machine cannot take a snapshot.</summary>
+    public long StateDigest()
+    {
+        try
+        {
+            return BinaryPrimitives.ReadInt64LittleEndian(Snapshot().Root.Span);
+        }
+        catch (Exception e) when (!MachineFaults.Includes(e))
+        {
+            ReplicationLog.NoSnapshot(logger, node, e.Message, e);
+            return 0;
+        }
+    }
+
+    private static long[] ArgumentsOf(Call call) =>
+        call.Payload.Length is sizeof(long) or 2 * sizeof(long)
+            ? [.. call.Payload.ToArray().Chunk(sizeof(long)).Select(b => BinaryPrimitives.ReadInt64LittleEndian(b))]
+            : [];
+
+    private PagedValue Capture(IReadOnlyList<Page> epoch)
+    {
+        var isStaging = Epoch?.Staged is not null;
+        var own = isStaging ? new([], IsJournal: false) : machine.Capture();
+        var header = new ServiceHeader(
+            Format,
+            Position,
+            isStaging ? 1 : machine.Version,
+            isClosed,
+            pinned?.Position ?? 0
+        )
+        {
+            IsJournal = own.IsJournal,
+        };
+        return new ServiceSnapshot(
+            header,
+            own.Pages,
+            pinned?.Pages ?? [],
+            Epoch is null ? null : Sessions.Snapshot(),
+            epoch
+        ).Combine();
+    }
+
+    private void RestoreLibrary(ServiceSnapshot parts)
+    {
+        (Position, isClosed) = (parts.Header.Position, parts.Header.IsClosed);
+        pinned = parts.Header.PinnedAt > 0 ? new(parts.Header.PinnedAt, parts.Backup) : null;
+        Sessions = parts.Sessions is null ? new() : SessionTable.Restore(parts.Sessions);
+    }
+
+    private void RestoreMachine(ServiceSnapshot parts) =>
+        machine.Restore(new(parts.Machine, parts.Header.IsJournal), parts.Header.CodecFormat, parts.Header.Version);
+
+    private void Load(BackupHeader header, IReadOnlyList<Page> pages)
+    {
+        if (!header.IsRescue)
+        {
+            machine.Restore(new(pages, IsJournal: false), header.Format, header.Version);
+            return;
+        }
+
+        var (rescue, own) = (Rescue.Of(pages), Epoch?.Record);
+        Begin(rescue.Epoch);
+        if (rescue.Snapshot is { } snapshot)
+        {
+            Restore(snapshot);
+        }
+        else if (rescue.Origin is var (first, firstPages))
+        {
+            Load(first, firstPages);
+        }
+
+        rescue.Batches.ForEach(batch => Run(batch));
+        if (Epoch?.Staged is not null)
+        {
+            throw new SettingException(
+                "the backup is of a replica that had not yet received the service's state: use another replica's directory"
+            );
+        }
+
+        Begin(own);
+        (Position, isClosed, pinned) = (0, false, null);
+    }
+
+    private List<Answer> Run(LoggedBatch logged)
+    {
+        Position++;
+        var (client, isOperator, isSkipped, op) = logged;
+        if (CallBatch.Decode(Epoch is null ? op.Pages : [.. op.Pages.Take(1)]) is not { } batch)
+        {
+            return [];
+        }
+
+        // A client of the first release has no session. It sends unanswered calls again.
+        if (Epoch is { } epoch && (batch.KnowsFormat2 || !epoch.Record.Own.Configuration.HasClientLanes))
+        {
+            var executor = new SessionExecutor(this, epoch, client, isSkipped, Observer);
+            return RunCalls(batch.Calls, call => executor.Execute(call, op.Pages.Skip(1)));
+        }
+
+        // Clients' reports are not authenticated. Format 2 has the replicas' own.
+        reports.Observe(machine.IsLegacy && !isSkipped ? batch.Seen : default);
+        return (Epoch?.Record.Phase, isSkipped) switch
+        {
+            (Phase.Frozen, _) => [],
+            (Phase.Sealed, _) => RunCalls(
+                batch.Calls,
+                _ =>
+                    Answer.Error(
+                        AnswerStatus.Closed,
+                        "the service has been reconfigured, and this client is too old to follow it"
+                    )
+            ),
+            (_, true) => RunCalls(batch.Calls, _ => Answer.Skipped),
+            _ => RunChecked(isOperator, batch.Calls, call => Execute(isOperator, batch.KnowsFormat2, call)),
+        };
+    }
+
+    private List<Answer> RunChecked(bool isOperator, List<Call> calls, Func<Call, Answer> execute)
+    {
+        using var scope = machine.Enter();
+        var answers = RunCalls(calls, isOperator ? Checked : execute);
+        return machine.Commit() is null ? answers : RunCalls(calls, Checked);
+
+        Answer Checked(Call call) =>
+            execute(call) is var answer && machine.Commit() is { } reason
+                ? Answer.Error(AnswerStatus.Failed, $"the command was undone: {reason}")
+                : answer;
+    }
+
+    private List<Answer> RunCalls(List<Call> calls, Func<Call, Answer> execute)
+    {
+        var (answers, format) = (new List<Answer>(calls.Count), Format);
+        for (var bytes = 0; answers.Count < calls.Count && bytes < AnswerBudget && format == Format; )
+        {
+            answers.Add(execute(calls[answers.Count]));
+            bytes += answers[^1].Size;
+        }
+
+        return answers;
+    }
+
+    // In format 1, a kind that the first release lacks gets that release's answer.
+    private Answer Execute(bool isOperator, bool knowsFormat2, Call call) =>
+        (call.Kind, machine.IsLegacy) switch
+        {
+            (CallKind.VerifiedCommand, _) when IsVerifying => isClosed ? ClosedAnswer : machine.Apply(call),
+            (CallKind.Command or CallKind.Upgrade, _) or (CallKind.ExactCommand, false) when isClosed => ClosedAnswer,
+            (CallKind.Command, false) when knowsFormat2 => new(AnswerStatus.Outdated, default),
+            (CallKind.Command, _) or (CallKind.ExactCommand, false) => machine.Apply(call),
+            (CallKind.AskFormat, false) => Answer.Ok(IsVerifying ? new[] { (byte)Format } : default),
+            _ when !isOperator => Answer.Reject(
+                $"{Answer.OperatorOnly}, {Epoch?.Record.Own.Configuration.Operator.Name ?? operatorName}, may upgrade or back up the service"
+            ),
+            (CallKind.BeginBackup, false) when !knowsFormat2 => Answer.Reject(
+                "the service has format 2, which this version of mommie cannot back up"
+            ),
+            _ => Operate(call),
+        };
+
+    private Answer Operate(Call call) =>
+        (call.Kind, ArgumentsOf(call)) switch
+        {
+            (CallKind.Ping, _) => Answer.Ok(),
+            (CallKind.Upgrade, [var target]) => Upgrade(target),
+            (CallKind.RaiseFormat, [CodecContext.ExactFormat]) => Attempt(
+                "the format stays 1",
+                () => RaiseFormat(CodecContext.ExactFormat)
+            ),
+            (CallKind.RaiseFormat, [CodecContext.LatestFormat]) when Epoch is not null => Attempt(
+                "the format stays 3",
+                () => RaiseFormat(CodecContext.LatestFormat)
+            ),
+            (CallKind.Adopt, _) when Epoch is null => Attempt($"the format stays {Format}", () => Adopt(call)),
+            (CallKind.BeginBackup, [var isFinal]) => Attempt("there is no snapshot", () => BeginBackup(isFinal != 0)),
+            (CallKind.ReadBackup or CallKind.EndBackup, [var at, ..]) when at != pinned?.Position => Answer.Reject(
+                "another backup has replaced this one"
+            ),
+            (CallKind.ReadBackup, [_, >= 0 and var offset]) => Answer.Ok(pinned!.Read(offset)),
+            (CallKind.EndBackup, [_]) => EndBackup(),
+            _ => Answer.Reject(Answer.UnknownKind),
+        };
+
+    private Answer Attempt(string failure, Func<Answer> operation)
+    {
+        try
+        {
+            return operation();
+        }
+        catch (Exception e) when (!MachineFaults.Includes(e))
+        {
+            ReplicationLog.CommandFailed(logger, node, failure, e);
+            return Answer.Reject(
+                $"{failure}: {(e is UnsupportedValueException ? e.Message : "the replicas' logs have the details")}"
+            );
+        }
+    }
+
+    // One step at a time, so that a mistyped version cannot stop every replica for good.
+    private Answer Upgrade(long target)
+    {
+        if (target == machine.Version + 1L)
+        {
+            machine.UseVersion(machine.Version + 1);
+            ReplicationLog.Upgraded(logger, node, machine.Version, Position);
+        }
+
+        return target == machine.Version
+            ? Answer.Ok()
+            : Answer.Reject(
+                $"the service runs version {machine.Version}, and can only move to version {machine.Version + 1}"
+            );
+    }
+
+    private Answer RaiseFormat(int target)
+    {
+        if (machine.Format < target)
+        {
+            machine.RaiseFormat(target);
+            ReplicationLog.FormatRaised(logger, node, machine.Format, Position);
+        }
+
+        return Answer.Ok();
+    }
+
+    private Answer Adopt(Call call)
+    {
+        var first = ServiceJson.Read<Epoch>(call.Payload.Span);
+        if (machine.IsLegacy)
+        {
+            machine.RaiseFormat(CodecContext.ExactFormat);
+        }
+
+        Begin(EpochRecord.Initial(first, null));
+        ReplicationLog.FormatRaised(logger, node, Format, Position);
+        return Answer.Ok(ServiceJson.Write(first));
+    }
+
+    private Answer BeginBackup(bool isFinal)
+    {
+        pinned = new(Position, machine.Snapshot());
+        if (isFinal && !isClosed)
+        {
+            isClosed = true;
+            ReplicationLog.Closed(logger, node, Position);
+        }
+
+        return Answer.Ok(new BackupHeader(Position, machine.Version, isClosed, pinned.Length, machine.Format).Encode());
+    }
+
+    private Answer EndBackup()
+    {
+        pinned = null;
+        return Answer.Ok();
+    }
+}

@@ -1,0 +1,298 @@
+using Microsoft.Extensions.Logging;
+using Mommie.Replication.Directories;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Handovers;
+using Mommie.Replication.Messages;
+using Mommie.Replication.Network;
+using Mommie.Replication.Sessions;
+
+namespace Mommie.Replication.Hosting;
+
+/// <summary>
+/// Drives handovers at one host. It combines hosts' facts into certificates, and has its own epochs order them. Every host runs
+/// one, none needs trust, and it keeps nothing that a restart could lose.
+/// </summary>
+internal sealed class Mover : IDisposable
+{
+    private static readonly TimeSpan BusyPeriod = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan IdlePeriod = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RepeatPause = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan SlowFreeze = TimeSpan.FromMilliseconds(200);
+
+    // A host waits this long for each host before it that makes no headway.
+    private const long FrozenTakeOverMilliseconds = 600;
+    private const long TakeOverMilliseconds = 3000;
+    private const long HeadwayBytes = 512 << 10;
+
+    private readonly ReplicaHost host;
+    private readonly ILogger logger;
+    private readonly PeerWatch peers;
+    private readonly Dictionary<object, Task> jobs = [];
+    private (string Epoch, long Step, long Bytes, long Time) headway = ("", 0, 0, 0);
+    private List<Certificate> facts = [];
+    private CancellationToken stop;
+
+    public Mover(ReplicaHost host, ILogger logger)
+    {
+        (this.host, this.logger) = (host, logger);
+        peers = new(() => host.Number, host.Extend, host.Wake.Pulse);
+    }
+
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        stop = stopping;
+        while (!stop.IsCancellationRequested)
+        {
+            var woken = host.Wake.Next;
+            try
+            {
+                Step();
+            }
+            catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+            {
+                ReplicationLog.HandoverFailed(logger, host.Name, e.Message);
+                await Signal.PauseAsync(IdlePeriod, stop).ConfigureAwait(false);
+            }
+
+            var isBusy = host.Replicas.Any(r =>
+                r.View.Current?.Record is { Arrival: not null } or { Departure: not null }
+            );
+            await Signal.WaitAsync(woken, isBusy ? BusyPeriod : IdlePeriod, stop);
+        }
+
+        await Task.WhenAll(jobs.Values).ConfigureAwait(false);
+    }
+
+    public void Dispose() => peers.Dispose();
+
+    private void Step()
+    {
+        foreach (var done in jobs.Where(job => job.Value.IsCompleted).Select(job => job.Key).ToList())
+        {
+            jobs.Remove(done);
+        }
+
+        facts = [.. host.Publish(), .. peers.Facts];
+        if (host.Chain is not { } chain)
+        {
+            return;
+        }
+
+        var records = host.Replicas.Select(r => r.View.Current?.Record).OfType<EpochRecord>().ToList();
+        var epochs = records
+            .Select(r => r.Own)
+            .Concat(records.Select(r => r.Departure?.Proposal.Epoch).OfType<Epoch>())
+            .ToList();
+        var watched = epochs.Where(epoch => epoch.Number > chain.Head.Number).Append(chain.Head);
+        peers.Track([.. watched.SelectMany(e => e.Members, host.AddressOf).Where(address => address != host.Address)]);
+        host.Extend(
+            from certificate in Certificate.Collect(facts, chain.Head, fact => fact.Kind == FactKind.Sealed)
+            from epoch in epochs
+            select new ChainLink(epoch, certificate)
+        );
+        foreach (var replica in host.Replicas)
+        {
+            Advance(replica);
+        }
+
+        foreach (var slot in host.Slots.Where(IsOver))
+        {
+            Once(slot, () => host.RetireAsync(slot));
+        }
+    }
+
+    private Certificate? Find(Epoch signers, Func<Fact, bool> isWanted) =>
+        Certificate.Collect(facts, signers, isWanted).MaxBy(certificate => certificate.Fact.Step);
+
+    // An epoch is erased once its successor serves, or once it can no longer be chosen.
+    private bool IsOver(EpochSlot slot)
+    {
+        var chain = host.Chain!;
+        var (epoch, head) = (slot.Proposal?.Epoch ?? chain.First, chain.Head);
+        return chain.Contains(epoch)
+            ? head.Number > epoch.Number + 1
+                || (head.Number > epoch.Number && Find(head, f => f.Kind == FactKind.Opened) is not null)
+            : head.Number >= epoch.Number
+                || Find(
+                    head,
+                    f =>
+                        f.Kind == FactKind.Superseded && f.Step >= epoch.Configuration.Serial && f.Successor != epoch.Id
+                )
+                    is not null;
+    }
+
+    private void Advance(EpochReplica replica)
+    {
+        replica.Pinned.Refresh();
+        if (replica.View.Current?.Record is not { } record)
+        {
+            return;
+        }
+
+        if (record is { Departure: not null } or { Arrival: not null })
+        {
+            WarmUp.Start(record.Own);
+        }
+
+        // Only the first round is long, and a collection must not run into the pause.
+        if (record is { Departure.Step: 1 } or { Arrival: { IsLoaded: false, Bytes: > 4 * EpochState.FreezeBytes } })
+        {
+            HeapGovernor.Check();
+        }
+
+        foreach (var proposal in new[] { replica.Proposal, record.Departure?.Proposal }.OfType<Proposal>())
+        {
+            Introduce(proposal);
+        }
+
+        if (record.Arrival is { } arrival)
+        {
+            Arrive(replica, record.Own, arrival);
+        }
+        else if (record is { Departure: { } departure, Phase: not Phase.Sealed })
+        {
+            var successor = departure.Proposal.Epoch;
+            bool Is(FactKind kind, Fact fact) =>
+                (fact.Kind, fact.Successor, fact.Step) == (kind, successor.Id, departure.Step);
+            Present(
+                replica,
+                Find(successor, f => Is(FactKind.Loaded, f)) ?? Find(record.Own, f => Is(FactKind.Stalled, f))
+            );
+            if (record.Phase == Phase.Frozen && replica.View.StepAge > SlowFreeze)
+            {
+                Probe(replica);
+            }
+        }
+    }
+
+    private void Arrive(EpochReplica replica, Epoch own, Arrival arrival)
+    {
+        if (host.Chain!.Contains(own))
+        {
+            Present(replica, host.Chain.Links[own.Number - 1].Sealed);
+        }
+        else if (
+            arrival is not { Target: null, IsLoaded: false }
+            && Find(
+                arrival.Predecessor,
+                f =>
+                    f.Kind is FactKind.Pinned or FactKind.Frozen
+                    && f.Successor == own.Id
+                    && f.Step >= arrival.Step + (arrival.IsLoaded ? 1 : 0)
+            )
+                is { } offer
+        )
+        {
+            Import(replica, own, arrival, offer);
+        }
+        else
+        {
+            Probe(replica);
+        }
+    }
+
+    // Shows that an epoch orders commands. PBFT suspects a primary only while a request waits, and the two epochs take turns:
+    // without probes, the loss of a host that leads both would cost two view changes in series.
+    private void Probe(EpochReplica replica) =>
+        Once(
+            (replica.Epoch!.Id, CallKind.Tick),
+            () => replica.OrderAsync(Call.Of(CallKind.Tick, ServiceClock.Local), stop)
+        );
+
+    private void Import(EpochReplica replica, Epoch own, Arrival arrival, Certificate offer)
+    {
+        var (step, now) = (offer.Fact.Step, Environment.TickCount64);
+        var bytes = arrival.Step == step ? arrival.Bytes : 0;
+        if ((headway.Epoch, headway.Step) != (own.Id, step) || bytes >= headway.Bytes + HeadwayBytes)
+        {
+            headway = (own.Id, step, bytes, now);
+        }
+
+        // Hosts that are in both epochs come first, since they have the pages.
+        var rank = own
+            .Members.OrderBy(member => arrival.Predecessor.Configuration.Find(member.Name) is null)
+            .TakeWhile(member => member.Name != host.Name)
+            .Count(member => peers.StatusOf(member.Address)?.Epochs.Contains(own.Id) == true);
+        if (
+            now - headway.Time
+                >= rank * (offer.Fact.Kind == FactKind.Frozen ? FrozenTakeOverMilliseconds : TakeOverMilliseconds)
+            && Find(own, f => f.Kind == FactKind.Loaded && f.Step >= step) is null
+        )
+        {
+            Once(
+                offer.Fact,
+                async () =>
+                {
+                    using var importer = new Importer(host, replica, offer, isReversed: rank % 2 == 1);
+                    using var ended = CancellationTokenSource.CreateLinkedTokenSource(stop, replica.Stopping);
+                    await importer.RunAsync(ended.Token).ConfigureAwait(false);
+                }
+            );
+        }
+    }
+
+    private void Present(EpochReplica replica, Certificate? certificate)
+    {
+        if (certificate is not null && replica.Lanes is not null)
+        {
+            Once(
+                (replica.Epoch!.Id, certificate.Fact),
+                () => replica.OrderAsync(new(CallKind.Certificate, ServiceJson.Write(certificate)), stop)
+            );
+        }
+    }
+
+    // Tells each member that does not run the epoch yet. That includes one that was down during the whole handover.
+    private void Introduce(Proposal proposal)
+    {
+        var epoch = proposal.Epoch;
+        foreach (var member in epoch.Members.Where(_ => epoch.Number >= host.Number))
+        {
+            if (member.Address == host.Address && member.Name == host.Name)
+            {
+                if (host.Slots.All(slot => slot.Proposal?.Epoch.Id != epoch.Id))
+                {
+                    Once((epoch.Id, member.Name), () => host.IntroduceAsync(new([], proposal)));
+                }
+            }
+            else if (peers.StatusOf(member.Address) is { } status && !status.Epochs.Contains(epoch.Id))
+            {
+                var introduction = new Introduction(host.Chain!.After(Math.Max(status.Number, 0)), proposal);
+                Once((epoch.Id, member.Name), () => TellAsync(member.Address, introduction));
+            }
+        }
+    }
+
+    private async Task TellAsync(string address, Introduction introduction)
+    {
+        using var connection = await HostConnection.OpenAsync(address, FrontDoor.Standby, stop).ConfigureAwait(false);
+        await connection.AskAsync(Request.Introduce, ServiceJson.Write(introduction), stop).ConfigureAwait(false);
+    }
+
+    // Starts a job unless it is running or has just ended: its effect may take a moment to reach this host's replica.
+    private void Once(object key, Func<Task> job)
+    {
+        if (!jobs.ContainsKey(key))
+        {
+            jobs[key] = Task.Run(RunAsync, CancellationToken.None);
+        }
+
+        async Task RunAsync()
+        {
+            try
+            {
+                await job().ConfigureAwait(false);
+            }
+            catch (Exception e) when (FrameStream.IsLoss(e) || e is Runtime.Nodes.NodeStoppedException)
+            {
+                // It is started again for as long as it is needed.
+            }
+            catch (Exception e)
+            {
+                ReplicationLog.HandoverFailed(logger, host.Name, e.Message);
+            }
+
+            await Signal.PauseAsync(RepeatPause, stop).ConfigureAwait(false);
+        }
+    }
+}

@@ -1,0 +1,191 @@
+using System.Buffers;
+using System.Security.Cryptography;
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Handovers;
+using Mommie.Replication.Messages;
+using Mommie.Replication.Network;
+using Mommie.Replication.Sessions;
+using Mommie.Runtime.Hosting.Chunks;
+using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Wire;
+
+namespace Mommie.Replication.Hosting;
+
+/// <summary>Answers the requests of one connection.</summary>
+/// <param name="host">The host.</param>
+/// <param name="replica">The replica of the epoch that the connection names; null if the host has none.</param>
+/// <param name="admitted">Called once the other end has authenticated.</param>
+internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Action admitted)
+{
+    private static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan CatchUpTime = TimeSpan.FromMilliseconds(25);
+    private static readonly Answer Retry = new(AnswerStatus.Retry, default);
+    private static readonly Answer Moved = new(AnswerStatus.Moved, default);
+    private static readonly Answer Denied = new(AnswerStatus.Denied, default);
+
+    private volatile bool isCaller;
+    private volatile string? successor;
+
+    // The key that the caller has proved, if this host may attest its envelopes.
+    private volatile byte[]? attested;
+
+    /// <summary>The largest request; null until the other end has authenticated.</summary>
+    public int? RequestBytes => isCaller || successor is not null ? replica!.MaxEnvelopeBytes : null;
+
+    private EpochRecord? Record => replica?.View.Current?.Record;
+
+    private bool HasMoved => replica?.Epoch is not { } epoch || host.Number > epoch.Number;
+
+    /// <summary>
+    /// Sends a host an empty envelope, which replicas deny, and an empty batch of queries. Callers that fail over to it would
+    /// otherwise wait while it JIT-compiles both paths.
+    /// </summary>
+    public static async Task WarmUpAsync(ReplicaHost host, EpochReplica replica)
+    {
+        var session = new HostSession(host, replica, () => { }) { isCaller = true };
+        await session.AnswerAsync(Request.Submit, new byte[sizeof(long)], replica.Stopping).ConfigureAwait(false);
+        await session
+            .AnswerAsync(Request.Query, new byte[CallBatch.HeaderBytes], replica.Stopping)
+            .ConfigureAwait(false);
+    }
+
+    public async Task<Answer> AnswerAsync(Request request, byte[] payload, CancellationToken ended)
+    {
+        try
+        {
+            return request switch
+            {
+                Request.Hello => await GreetAsync(ServiceJson.Read<Hello>(payload), ended).ConfigureAwait(false),
+                Request.Submit when isCaller => await SubmitAsync(payload, ended).ConfigureAwait(false),
+                Request.Query when isCaller => await QueryAsync(payload, ended).ConfigureAwait(false),
+                Request.Vouch when isCaller && payload.Length == SHA256.HashSizeInBytes => await VouchAsync(
+                        payload,
+                        ended
+                    )
+                    .ConfigureAwait(false),
+                Request.Chunks when successor is not null && successor == Record?.Departure?.Proposal.Epoch.Id =>
+                    Chunks(payload),
+                Request.Watch => await WatchAsync(payload, ended).ConfigureAwait(false),
+                Request.Chain => Answer.Ok(
+                    ServiceJson.Write(
+                        new Introduction(host.Chain?.After((int)new ByteCursor(payload).ReadInt64()) ?? [])
+                    )
+                ),
+                Request.Introduce => await host.IntroduceAsync(ServiceJson.Read<Introduction>(payload))
+                    .ConfigureAwait(false),
+                Request.Card => Answer.Ok(ServiceJson.Write(host.MakeCard(ServiceJson.Read<Signed>(payload)))),
+                Request.Blueprint when replica?.Proposal is { } proposal => Answer.Ok(proposal.Blueprint),
+                Request.Enlist => Answer.Ok(ServiceJson.Write(host.Enlist(ServiceJson.Read<EnlistRequest>(payload)))),
+                _ => Denied,
+            };
+        }
+        catch (Exception e)
+            when (e is InvalidDataException or SettingException or IOException or UnauthorizedAccessException)
+        {
+            return Answer.Reject(e.Message);
+        }
+    }
+
+    // A caller is held rather than refused during the pause, so that it goes on the moment that the pause ends.
+    private async Task<Answer?> DeferAsync(CancellationToken ended)
+    {
+        await host
+            .Changed.UntilAsync(() => HasMoved || Record?.Phase == Phase.Serving, HoldTime, ended)
+            .ConfigureAwait(false);
+        return HasMoved ? Moved
+            : Record?.Phase == Phase.Serving ? null
+            : Retry;
+    }
+
+    private async Task<Answer> GreetAsync(Hello hello, CancellationToken ended)
+    {
+        if (!hello.IsMember && await DeferAsync(ended).ConfigureAwait(false) is { } deferral)
+        {
+            return deferral;
+        }
+
+        if (replica?.View.Current is not { } view)
+        {
+            return Denied;
+        }
+
+        var (own, next) = (view.Record.Own, view.Record.Departure?.Proposal.Epoch);
+        var key =
+            hello.IsMember ? next?.Configuration.Find(hello.Name)?.SigningKey
+            : hello.Name == own.Configuration.Operator.Name ? own.Configuration.Operator.Key
+            : view.Callers.GetValueOrDefault(hello.Name);
+        var text = MemberKeys.HelloText(own, host.Name);
+        var index = hello
+            .Signatures.Take(byte.MaxValue)
+            .ToList()
+            .FindIndex(signature => SigningKey.Verify(key, Purpose.Hello, text, signature));
+        if (index < 0)
+        {
+            return Denied;
+        }
+
+        (isCaller, successor) = (!hello.IsMember, hello.IsMember ? next!.Id : null);
+        attested = isCaller && own.Configuration.TrustsHostsFor(hello.Name) ? key : null;
+        admitted();
+        return Answer.Ok(new[] { (byte)index, replica.Lanes is null ? (byte)0 : (byte)1 });
+    }
+
+    private async Task<Answer> SubmitAsync(byte[] envelope, CancellationToken ended)
+    {
+        if (await DeferAsync(ended).ConfigureAwait(false) is { } deferral)
+        {
+            return deferral;
+        }
+
+        var kind = Envelope.NamesKey(envelope, attested) ? CallKind.Attested : CallKind.Session;
+        var answer = await replica!.SubmitAsync(kind, envelope, ended).ConfigureAwait(false);
+        if (answer.Status is not (AnswerStatus.Retry or AnswerStatus.Moved))
+        {
+            return answer;
+        }
+
+        // A lane can learn of a freeze before its host's replica does.
+        await host
+            .Changed.UntilAsync(() => HasMoved || Record?.Phase != Phase.Serving, CatchUpTime, ended)
+            .ConfigureAwait(false);
+        return await DeferAsync(ended).ConfigureAwait(false) ?? Retry;
+    }
+
+    private async Task<Answer> QueryAsync(byte[] batch, CancellationToken ended) =>
+        CallBatch.Decode([new(batch)]) is not { } queries
+            ? Denied
+            : await DeferAsync(ended).ConfigureAwait(false)
+                ?? await replica!.QueryAsync(queries.Calls, ended).ConfigureAwait(false);
+
+    private async Task<Answer> VouchAsync(byte[] digest, CancellationToken ended)
+    {
+        var answer = replica!.View.Answers.WaitAsync(digest);
+        await Signal.WaitAsync(answer, HostConnection.AnswerTime, ended);
+        return answer.IsCompletedSuccessfully ? Answer.Ok(await answer.ConfigureAwait(false)) : Retry;
+    }
+
+    private async Task<Answer> WatchAsync(byte[] known, CancellationToken ended)
+    {
+        bool IsNew() => !SHA256.HashData(host.Status).AsSpan().SequenceEqual(known);
+        await host.Changed.UntilAsync(IsNew, HostConnection.AnswerTime, ended).ConfigureAwait(false);
+        return Answer.Ok(host.Status);
+    }
+
+    private Answer Chunks(byte[] ids)
+    {
+        var chunks = new ArrayBufferWriter<byte>();
+        foreach (var id in TreeId.ReadAll(ids) ?? [])
+        {
+            if (replica!.Pinned.Find(id) is not { } chunk || chunks.WrittenCount > Importer.FetchBytes)
+            {
+                break;
+            }
+
+            chunks.WriteByte(chunk.Page is not null ? (byte)0 : (byte)1);
+            chunks.WriteBlock(StateChunk.Of(chunk).Page.Bytes.Span);
+        }
+
+        return Answer.Ok(chunks.WrittenMemory);
+    }
+}
