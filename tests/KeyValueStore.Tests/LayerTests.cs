@@ -53,6 +53,16 @@ public sealed partial class LayerTests
     public void The_replicated_state_does_no_input_or_output() =>
         Assert.Empty(Find(InputOrOutput(), file => file.Folder is "Sessions" or "Handovers" or "Execution"));
 
+    // These would take a simulation off its thread, its clock or its seed.
+    [Fact]
+    public void Time_randomness_and_threads_come_through_the_platform()
+    {
+        string[] realOnly = ["Network/SocketListener.cs", "Protocols/LeaderWarmUp.cs"];
+        Assert.Empty(
+            Find(Escape(), file => file.Folder is not ("Codecs" or "Generated") && !realOnly.Contains(file.Name))
+        );
+    }
+
     private static List<string> Find(Regex pattern, Func<Source, bool> isChecked) =>
         [.. Sources.Value.Where(isChecked).SelectMany(file => pattern.Matches(file.Code), (f, m) => $"{f.Name}: {m}")];
 
@@ -80,6 +90,12 @@ public sealed partial class LayerTests
 
     [GeneratedRegex(@"\b(?:File|Directory|Disk)\.[A-Z]|\bSocket\b|\bawait\b|\bServiceJson\.(?:Load|Save)")]
     private static partial Regex InputOrOutput();
+
+    [GeneratedRegex(
+        @"ConfigureAwait|RunContinuationsAsync|\bTask\.(?:Run|Delay|Factory|WhenEach)|ContinueWith|\bThread(?:Pool)?\b|CancelAfter"
+            + @"|CancelAsync\(\)|ReadExactlyAsync|TickCount|Stopwatch|\.UtcNow|\bRandom(?:NumberGenerator)?\.|Guid\.NewGuid\(\)|\bTimer\b"
+    )]
+    private static partial Regex Escape();
 
     private sealed record Source(string Name, string Folder, string Code);
 }

@@ -1,5 +1,6 @@
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Clients;
@@ -54,9 +55,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
         new(
             [
                 .. lanes.Select(lane =>
-                    (BatchLane)(
-                        async (batch, _) => AnswerBatch.Decode(await lane(batch.Encode()).ConfigureAwait(false))
-                    )
+                    (BatchLane)(async (batch, _) => AnswerBatch.Decode(await lane(batch.Encode()).NoContext()))
                 ),
             ],
             maxBatchBytes
@@ -111,7 +110,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
             if (!isSweeping)
             {
                 isSweeping = true;
-                _ = SweepAsync();
+                _ = Tasks.Run(SweepAsync);
             }
 
             if (idle.Count == 0 || !IsBatchDue)
@@ -127,13 +126,10 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
     {
         for (var isBusy = true; isBusy; )
         {
-            await Task.Delay(SweepPeriod).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            await Clock.DelayAsync(SweepPeriod).NoContext();
             lock (gate)
             {
-                var (now, open) = (
-                    Environment.TickCount64,
-                    queue.Concat(sent.SelectMany(b => b.Nodes, (_, n) => n.Value))
-                );
+                var (now, open) = (Clock.Milliseconds, queue.Concat(sent.SelectMany(b => b.Nodes, (_, n) => n.Value)));
                 isBusy = false;
                 foreach (var call in open.Where(call => !call.Task.IsCompleted))
                 {
@@ -197,7 +193,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
                 );
                 var answering = batch.Lane(calls, batch.IsAbandoned);
                 Dispatch();
-                Complete(batch, await answering.ConfigureAwait(false));
+                Complete(batch, await answering.NoContext());
             }
             catch (Exception e)
             {
@@ -270,7 +266,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
             call.Answer = result.Answers[i];
             if (i < count - 1)
             {
-                ThreadPool.UnsafeQueueUserWorkItem(call, preferLocal: true);
+                Tasks.Queue(call);
             }
             else
             {
@@ -312,24 +308,19 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
         /// <summary>Whether it must not be queued again. Guarded by the batcher's lock.</summary>
         public bool IsWithdrawn { get; set; }
 
-        /// <summary>When it times out, on <see cref="Environment.TickCount64"/>.</summary>
+        /// <summary>When it times out, on <see cref="Clock.Milliseconds"/>.</summary>
         public long Due { get; } =
-            timeout == Timeout.InfiniteTimeSpan
-                ? long.MaxValue
-                : Environment.TickCount64 + (long)timeout.TotalMilliseconds;
+            timeout == Timeout.InfiniteTimeSpan ? long.MaxValue : Clock.Milliseconds + (long)timeout.TotalMilliseconds;
 
         public void Expire() => Fail(TimedOut(timeout));
 
         // The caller must not resume under the batcher's lock.
         public void Fail(Exception failure) =>
-            ThreadPool.UnsafeQueueUserWorkItem(
-                _ =>
-                {
-                    batcher.Withdraw(Node);
-                    TrySetException(failure);
-                },
-                null
-            );
+            Tasks.Queue(() =>
+            {
+                batcher.Withdraw(Node);
+                TrySetException(failure);
+            });
 
         /// <summary>Resumes the caller with <see cref="Answer"/>. The batcher learns of it first, since the caller may block.</summary>
         public void Execute()
@@ -344,7 +335,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
                 static (pending, token) => ((PendingCall)pending!).Cancel(token),
                 this
             );
-            return await Task.ConfigureAwait(false);
+            return await Task.NoContext();
         }
 
         private void Cancel(CancellationToken token)

@@ -2,6 +2,7 @@ using Mommie.Replication.Epochs;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
 using Mommie.Replication.Sessions;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Replication.Clients;
@@ -18,8 +19,8 @@ internal sealed class Delivery(Envelope envelope, int host, Func<bool> isAbandon
     /// <summary>The index of the host to try first; afterwards, of the one that answered.</summary>
     public int Host { get; set; } = host;
 
-    /// <summary>On <see cref="Environment.TickCount64"/>.</summary>
-    public long Created { get; } = Environment.TickCount64;
+    /// <summary>On <see cref="Clock.Milliseconds"/>.</summary>
+    public long Created { get; } = Clock.Milliseconds;
 
     public bool WasSent { get; private set; }
 
@@ -64,7 +65,7 @@ internal sealed class EpochRoute : IDisposable
         HomeIndex = Array.FindIndex(gateways, gateway => gateway.Member.Name == owner.OwnReplica);
         foreach (var gateway in gateways)
         {
-            _ = Task.Run(() => MaintainAsync(gateway));
+            _ = Tasks.Run(() => MaintainAsync(gateway));
         }
     }
 
@@ -100,7 +101,7 @@ internal sealed class EpochRoute : IDisposable
                     return new(AnswerStatus.Denied, default);
                 }
 
-                var now = Environment.TickCount64;
+                var now = Clock.Milliseconds;
                 if (now >= due && Send(delivery, next, pending, over.Token) is { } used)
                 {
                     (next, due, hedge) = (used + 1, now + hedge, Math.Min(2 * hedge, LongestHedgeMilliseconds));
@@ -114,7 +115,7 @@ internal sealed class EpochRoute : IDisposable
                 foreach (var task in pending.FindAll(task => task.IsCompleted))
                 {
                     pending.Remove(task);
-                    var reply = await task.ConfigureAwait(false);
+                    var reply = await task.NoContext();
                     if (tally.Add(reply) is { } accepted)
                     {
                         delivery.Host = accepted.Host;
@@ -123,7 +124,7 @@ internal sealed class EpochRoute : IDisposable
 
                     if (reply is { IsVote: false, IsFinal: false })
                     {
-                        (due, hedge) = (Math.Min(due, Environment.TickCount64 + 2), FirstHedgeMilliseconds);
+                        (due, hedge) = (Math.Min(due, Clock.Milliseconds + 2), FirstHedgeMilliseconds);
                     }
                 }
             }
@@ -159,7 +160,7 @@ internal sealed class EpochRoute : IDisposable
 
             var asking = AskAsync(host.Index, host.Admission.Connection, Request.Query, batch, Closing);
             await Signal.WaitAsync(asking, TimeSpan.FromMilliseconds(patience), Closing);
-            var answer = asking.IsCompleted ? (await asking.ConfigureAwait(false)).Answer : (Answer?)null;
+            var answer = asking.IsCompleted ? (await asking.NoContext()).Answer : (Answer?)null;
             if (answer?.Status is AnswerStatus.Ok or AnswerStatus.Outdated)
             {
                 ordersQueries = answer.Value.Status == AnswerStatus.Outdated;
@@ -176,7 +177,7 @@ internal sealed class EpochRoute : IDisposable
                 host.Index + 1,
                 answer is null ? Math.Min(2 * patience, LongestHedgeMilliseconds) : patience
             );
-            await Signal.PauseAsync(TimeSpan.FromMilliseconds(2), Closing).ConfigureAwait(false);
+            await Signal.PauseAsync(TimeSpan.FromMilliseconds(2), Closing).NoContext();
         }
 
         return null;
@@ -229,10 +230,10 @@ internal sealed class EpochRoute : IDisposable
     {
         try
         {
-            var answer = await connection.AskAsync(request, payload, over).ConfigureAwait(false);
+            var answer = await connection.AskAsync(request, payload, over).NoContext();
             if (answer.Status == AnswerStatus.Moved)
             {
-                await owner.FollowAsync(connection, over).ConfigureAwait(false);
+                await owner.FollowAsync(connection, over).NoContext();
             }
 
             return new(host, request == Request.Vouch, answer);
@@ -250,19 +251,19 @@ internal sealed class EpochRoute : IDisposable
             try
             {
                 var address = owner.Directory.AddressOf(Epoch, gateway.Member);
-                using var connection = await ConnectAsync(address, gateway.Member).ConfigureAwait(false);
+                using var connection = await ConnectAsync(address, gateway.Member).NoContext();
                 if (
                     connection.Pin == gateway.Member.TlsPin
-                    && await GreetAsync(gateway, connection).ConfigureAwait(false) is { } admission
+                    && await GreetAsync(gateway, connection).NoContext() is { } admission
                 )
                 {
                     (gateway.Admission, pause) = (admission, 5);
                     changed.Pulse();
-                    await connection.Closed.WaitAsync(Closing).ConfigureAwait(false);
+                    await connection.Closed.WaitAsync(Closing).NoContext();
                 }
                 else
                 {
-                    await owner.FollowAsync(connection, Closing).ConfigureAwait(false);
+                    await owner.FollowAsync(connection, Closing).NoContext();
                 }
             }
             catch (Exception e) when (FrameStream.IsLoss(e) || e is SettingException or FormatException)
@@ -272,14 +273,14 @@ internal sealed class EpochRoute : IDisposable
 
             gateway.Admission = null;
             changed.Pulse();
-            await Signal.PauseAsync(TimeSpan.FromMilliseconds(pause), Closing).ConfigureAwait(false);
+            await Signal.PauseAsync(TimeSpan.FromMilliseconds(pause), Closing).NoContext();
         }
     }
 
     // TLS comes first, since this process's own host may still be starting.
     private async Task<HostConnection> ConnectAsync(string address, Member member)
     {
-        var remote = await HostConnection.OpenAsync(address, Epoch.Tag, Closing).ConfigureAwait(false);
+        var remote = await HostConnection.OpenAsync(address, Epoch.Tag, Closing).NoContext();
         if (member.Name != owner.OwnReplica || LocalHosts.Connect(address, Epoch, member) is not { } local)
         {
             return remote;
@@ -299,7 +300,7 @@ internal sealed class EpochRoute : IDisposable
                 [.. credential.Keys.Select(key => key.Sign(Purpose.Hello, text))]
             )
         );
-        var answer = await connection.AskAsync(Request.Hello, hello, Closing).ConfigureAwait(false);
+        var answer = await connection.AskAsync(Request.Hello, hello, Closing).NoContext();
 
         // A host of an upgraded service may not yet have executed this caller's enrolment.
         gateway.IsDenied = answer.Status == AnswerStatus.Denied && !Epoch.Configuration.HasClientLanes;

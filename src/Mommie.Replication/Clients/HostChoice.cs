@@ -1,3 +1,5 @@
+using Mommie.Runtime.Modules.Platform;
+
 namespace Mommie.Replication.Clients;
 
 /// <summary>The host that a caller tries first: the last that answered, but its own again after a while.</summary>
@@ -10,13 +12,13 @@ internal sealed class HostChoice(Func<int> home, int start)
     private int last = start;
     private long returnsAt;
 
-    public int First => Environment.TickCount64 >= returnsAt && home() is >= 0 and var own ? own : last;
+    public int First => Clock.Milliseconds >= returnsAt && home() is >= 0 and var own ? own : last;
 
     public void Answered(int host)
     {
-        if (host != home() && Environment.TickCount64 >= returnsAt)
+        if (host != home() && Clock.Milliseconds >= returnsAt)
         {
-            returnsAt = Environment.TickCount64 + AwayMilliseconds;
+            returnsAt = Clock.Milliseconds + AwayMilliseconds;
         }
 
         last = host;

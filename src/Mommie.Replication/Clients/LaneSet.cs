@@ -6,6 +6,7 @@ using Mommie.Replication.Messages;
 using Mommie.Replication.Protocols;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Wire;
 
@@ -17,7 +18,7 @@ internal sealed class LaneSet : IAsyncDisposable
     private readonly ServiceProtocol protocol;
     private readonly ClientGateway gateway;
     private readonly ILogger logger;
-    private readonly TaskCompletionSource started = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource started = new(Tasks.Asynchronous);
     private volatile bool isDisposed;
     private int turn;
 
@@ -58,7 +59,7 @@ internal sealed class LaneSet : IAsyncDisposable
     {
         try
         {
-            await gateway.StartAsync().ConfigureAwait(false);
+            await gateway.StartAsync().NoContext();
             started.SetResult();
         }
         catch (Exception e)
@@ -78,7 +79,7 @@ internal sealed class LaneSet : IAsyncDisposable
         CallBatcher.Over([op => SubmitAsync(new(lane), op)], call.Size).SubmitAsync(call, timeout, cancellation);
 
     public async Task<int> ConnectedReplicasAsync() =>
-        (await gateway.StatusAsync(new(Names[0])).ConfigureAwait(false)).Connected.Count;
+        (await gateway.StatusAsync(new(Names[0])).NoContext()).Connected.Count;
 
     public ValueTask DisposeAsync()
     {
@@ -119,9 +120,9 @@ internal sealed class LaneSet : IAsyncDisposable
     {
         try
         {
-            await started.Task.ConfigureAwait(false);
+            await started.Task.NoContext();
             ObjectDisposedException.ThrowIf(isDisposed, this);
-            var done = await gateway.CallAsync(client, protocol.Submit(op)).ConfigureAwait(false);
+            var done = await gateway.CallAsync(client, protocol.Submit(op)).NoContext();
             var (answered, result) = protocol.Done(done);
             return answered.Equals(op)
                 ? result

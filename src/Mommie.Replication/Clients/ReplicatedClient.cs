@@ -6,6 +6,7 @@ using Mommie.Replication.Codecs;
 using Mommie.Replication.Codecs.Shapes;
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Replication;
@@ -101,13 +102,13 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
             var (context, wasConfirmed) = (format, isConfirmed);
             if (!TryEncode(command, context, out var call, out var refusal))
             {
-                format = await OtherFormatAsync(command, context, cancellation).ConfigureAwait(false) ?? throw refusal;
+                format = await OtherFormatAsync(command, context, cancellation).NoContext() ?? throw refusal;
                 continue;
             }
 
             var answer = await (
                 isQuery ? Connection.QueryAsync(call, cancellation) : Connection.SendAsync(call, cancellation)
-            ).ConfigureAwait(false);
+            ).NoContext();
             if (answer.Status == AnswerStatus.Outdated && (isQuery || context.IsLegacy))
             {
                 (format, isQuery) = (isQuery ? format : ContextOf(CodecContext.LatestFormat), false);
@@ -115,7 +116,7 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
             else if (
                 context.IsFormat4
                 && !wasConfirmed
-                && await LacksFormat4Async(answer, isQuery, cancellation).ConfigureAwait(false)
+                && await LacksFormat4Async(answer, isQuery, cancellation).NoContext()
             )
             {
                 format = ContextOf(CodecContext.ExactFormat);
@@ -138,7 +139,7 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
         }
 
         isConfirmed |= isQuery
-            ? await Connection.AskFormatAsync(cancellation).ConfigureAwait(false) == CodecContext.LatestFormat
+            ? await Connection.AskFormatAsync(cancellation).NoContext() == CodecContext.LatestFormat
             : answer.Status == AnswerStatus.Ok;
         return isQuery && !isConfirmed;
     }
@@ -162,7 +163,7 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
             return null;
         }
 
-        var actual = await Connection.AskFormatAsync(cancellation).ConfigureAwait(false);
+        var actual = await Connection.AskFormatAsync(cancellation).NoContext();
         isConfirmed |= actual == refusing.Format && refusing.IsFormat4;
         return actual == refusing.Format ? null : ContextOf(actual);
     }

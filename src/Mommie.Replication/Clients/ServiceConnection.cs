@@ -7,6 +7,7 @@ using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Nodes;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Replication.Clients;
@@ -64,7 +65,7 @@ internal sealed class ServiceConnection : IAsyncDisposable
         sessions = caller is null ? null : new(caller, caller.ReadChain(), lanes, preferred, limits);
         Clients = lanes?.Names ?? (options.Clients.Count > 0 ? [.. options.Clients.Distinct()] : [caller!.Name]);
         Started = lanes?.StartAsync() ?? Task.CompletedTask;
-        following = Task.Run(FollowAsync);
+        following = Tasks.Run(FollowAsync);
     }
 
     public IReadOnlyList<string> Clients { get; }
@@ -95,11 +96,11 @@ internal sealed class ServiceConnection : IAsyncDisposable
 
     /// <summary>Has a call executed, and returns the payload of its answer.</summary>
     public async Task<ReadOnlyMemory<byte>> CallAsync(Call call, CancellationToken cancellation) =>
-        (await SendAsync(call, cancellation).ConfigureAwait(false)).PayloadOrThrow();
+        (await SendAsync(call, cancellation).NoContext()).PayloadOrThrow();
 
     /// <summary>Asks in which format the service encodes commands.</summary>
     public async Task<int> AskFormatAsync(CancellationToken cancellation) =>
-        await SendAsync(Call.Of(CallKind.AskFormat), cancellation).ConfigureAwait(false) switch
+        await SendAsync(Call.Of(CallKind.AskFormat), cancellation).NoContext() switch
         {
             { Status: AnswerStatus.Rejected } => CodecContext.LegacyFormat,
             var answer => answer.PayloadOrThrow().IsEmpty ? CodecContext.ExactFormat : CodecContext.LatestFormat,
@@ -124,7 +125,7 @@ internal sealed class ServiceConnection : IAsyncDisposable
     /// <summary>Registers a credential with a service that has been upgraded to format 3. Nothing happens in an older one.</summary>
     public async Task EnrolAsync(CancellationToken cancellation)
     {
-        await enrolling.WaitAsync(cancellation).ConfigureAwait(false);
+        await enrolling.EnterAsync(cancellation).NoContext();
         try
         {
             var caller = new CallerDirectory(keys!.DirectoryOf(Clients[0]), Clients[0]);
@@ -133,7 +134,7 @@ internal sealed class ServiceConnection : IAsyncDisposable
                 var key = Credential.LoadOrCreate(caller.Location, caller.Name).Keys[0];
                 var answer = await lanes!
                     .AskAsync(caller.Name, new(CallKind.Enrol, key.Public), timeout, cancellation)
-                    .ConfigureAwait(false);
+                    .NoContext();
                 if (answer.Status == AnswerStatus.Ok)
                 {
                     caller.Remember(new(ServiceJson.Read<Epoch>(answer.Payload.Span), []));
@@ -173,28 +174,28 @@ internal sealed class ServiceConnection : IAsyncDisposable
 
     private async Task<Answer> SendByLaneAsync(Call call, CancellationToken cancellation)
     {
-        var plain = await lanes!.Batcher.SubmitAsync(call, timeout, cancellation).ConfigureAwait(false);
+        var plain = await lanes!.Batcher.SubmitAsync(call, timeout, cancellation).NoContext();
         if (plain.Status != AnswerStatus.Outdated || call.Kind == CallKind.Command)
         {
             return plain;
         }
 
-        await EnrolAsync(cancellation).ConfigureAwait(false);
-        return await SendInSessionAsync(call, cancellation).ConfigureAwait(false);
+        await EnrolAsync(cancellation).NoContext();
+        return await SendInSessionAsync(call, cancellation).NoContext();
     }
 
     // A call is late only if this machine's clock was behind the service's, and is then sent again with a corrected deadline.
     private async Task<Answer> SendInSessionAsync(Call call, CancellationToken cancellation)
     {
         var isBounded = timeout != Timeout.InfiniteTimeSpan;
-        call = isBounded ? call with { Deadline = Environment.TickCount64 + (long)timeout.TotalMilliseconds } : call;
+        call = isBounded ? call with { Deadline = Clock.Milliseconds + (long)timeout.TotalMilliseconds } : call;
         for (
             var left = timeout;
             !isBounded || left >= TimeSpan.Zero;
-            left = TimeSpan.FromMilliseconds(call.Deadline - Environment.TickCount64)
+            left = TimeSpan.FromMilliseconds(call.Deadline - Clock.Milliseconds)
         )
         {
-            var answer = await sessions!.Batcher.SubmitAsync(call, left, cancellation).ConfigureAwait(false);
+            var answer = await sessions!.Batcher.SubmitAsync(call, left, cancellation).NoContext();
             switch (answer.Status)
             {
                 case AnswerStatus.Expired:
@@ -219,11 +220,11 @@ internal sealed class ServiceConnection : IAsyncDisposable
         var stop = disposing.Token;
         while (sessions is null && !stop.IsCancellationRequested)
         {
-            await Signal.PauseAsync(ProbePeriod, stop).ConfigureAwait(false);
+            await Signal.PauseAsync(ProbePeriod, stop).NoContext();
             var probes = keys!.Addresses.Values.Select(address => HostConnection.ProbeAsync(address, stop));
-            if (sessions is null && (await Task.WhenAll(probes).ConfigureAwait(false)).Contains(true))
+            if (sessions is null && (await Task.WhenAll(probes).NoContext()).Contains(true))
             {
-                await EnrolAsync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await EnrolAsync(stop).NoThrow();
             }
         }
 
@@ -232,7 +233,7 @@ internal sealed class ServiceConnection : IAsyncDisposable
             var (moved, chain) = (client.Moved.Next, client.Chain);
             if (chain.Links.Count > stored)
             {
-                await CloseLanesAsync().ConfigureAwait(false);
+                await CloseLanesAsync().NoContext();
                 client.Directory.Remember(chain);
                 stored = chain.Links.Count;
             }
@@ -250,9 +251,9 @@ internal sealed class ServiceConnection : IAsyncDisposable
 
     private async Task StopAsync()
     {
-        await disposing.CancelAsync().ConfigureAwait(false);
-        await following.ConfigureAwait(false);
+        await Tasks.CancelAsync(disposing).NoContext();
+        await following.NoContext();
         sessions?.Dispose();
-        await CloseLanesAsync().ConfigureAwait(false);
+        await CloseLanesAsync().NoContext();
     }
 }

@@ -7,6 +7,7 @@ using Mommie.Replication.Network;
 using Mommie.Replication.Sessions;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Monitoring;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Replication.Clients;
@@ -27,7 +28,7 @@ internal sealed class SessionClient : IDisposable
 
     private readonly LaneSet? lanes;
     private readonly ReadinessProbe probe;
-    private readonly Meter meter = new(MommieMonitoring.MeterName);
+    private readonly Meter meter = new Meter(MommieMonitoring.MeterName).UnlessSimulated();
     private readonly Lock gate = new();
     private volatile Chain chain;
     private volatile EpochRoute route;
@@ -43,7 +44,7 @@ internal sealed class SessionClient : IDisposable
     public SessionClient(CallerDirectory directory, Chain chain, LaneSet? lanes, string? preferred, HostLimits limits)
     {
         (Directory, this.chain, this.lanes, credential) = (directory, chain, lanes, directory.ReadCredential());
-        var (start, count) = (Random.Shared.Next(1 << 20), 0);
+        var (start, count) = ((int)(Entropy.Number() % (1 << 20)), 0);
         HostChoice NewChoice() => new(() => route!.HomeIndex, start + count++);
         var sessions = Enumerable.Range(0, SessionCount).Select(_ => new Session(NewChoice()));
         var readers = Enumerable.Range(0, ReaderCount).Select(_ => NewChoice());
@@ -158,21 +159,21 @@ internal sealed class SessionClient : IDisposable
 
     private async Task<AnswerBatch> RunAsync(Session session, CallBatch batch, Func<bool> isAbandoned)
     {
-        if (Environment.TickCount64 - Latest().At > FreshMilliseconds)
+        if (Clock.Milliseconds - Latest().At > FreshMilliseconds)
         {
-            var refresh = await RefreshAsync(session, isAbandoned).ConfigureAwait(false);
+            var refresh = await RefreshAsync(session, isAbandoned).NoContext();
             if (refresh?.Status != AnswerStatus.Ok)
             {
                 return refresh is null ? new(default, []) : ForAll(batch, AnswerStatus.Denied);
             }
         }
 
-        var offset = ServiceClock.Local + Latest().ClockLead - Environment.TickCount64;
+        var offset = ServiceClock.Local + Latest().ClockLead - Clock.Milliseconds;
         var calls = batch.Calls.ConvertAll(call =>
             call.Deadline == long.MaxValue ? call : call with { Deadline = call.Deadline + offset }
         );
         var delivery = NewDelivery(session, calls, session.Choice.First, isAbandoned);
-        var answer = await DeliverAsync(delivery).ConfigureAwait(false);
+        var answer = await DeliverAsync(delivery).NoContext();
         Note(session, delivery, answer);
         return answer switch
         {
@@ -189,7 +190,7 @@ internal sealed class SessionClient : IDisposable
         while (answer is null && !isAbandoned())
         {
             ObjectDisposedException.ThrowIf(isDisposed, this);
-            answer = await route.QueryAsync(bytes, choice, isAbandoned).ConfigureAwait(false);
+            answer = await route.QueryAsync(bytes, choice, isAbandoned).NoContext();
         }
 
         var cursor = new ByteCursor(answer?.Payload ?? default);
@@ -213,7 +214,7 @@ internal sealed class SessionClient : IDisposable
         for (var (host, spare) = (session.Choice.First, 2 * chain.Head.Configuration.MaxByzantine); ; spare--)
         {
             var delivery = NewDelivery(session, [], host, isAbandoned);
-            var answer = await DeliverAsync(delivery).ConfigureAwait(false);
+            var answer = await DeliverAsync(delivery).NoContext();
             var isStale =
                 answer is { Status: AnswerStatus.Ok, Payload: var receipt }
                 && ServiceClock.Local - Receipt.Decode(receipt).Time > MaxLagMilliseconds;
@@ -241,7 +242,7 @@ internal sealed class SessionClient : IDisposable
                 current.Epoch.Configuration.HasClientLanes
                     ? OrderAsync(current, delivery)
                     : current.SubmitAsync(delivery)
-            ).ConfigureAwait(false);
+            ).NoContext();
         }
 
         return answer;
@@ -282,14 +283,14 @@ internal sealed class SessionClient : IDisposable
                 );
             var answer = await own
                 .Batcher.SubmitAsync(new(CallKind.Session, envelope), HostConnection.AnswerTime, current.Closing)
-                .ConfigureAwait(false);
+                .NoContext();
             if (answer.Status is not (AnswerStatus.Retry or AnswerStatus.Moved))
             {
                 return answer;
             }
 
-            await Task.WhenAny(NudgeAsync(current), Task.Delay(10 * LanePause)).ConfigureAwait(false);
-            await Signal.PauseAsync(LanePause, current.Closing).ConfigureAwait(false);
+            await Task.WhenAny(NudgeAsync(current), Clock.DelayAsync(10 * LanePause)).NoContext();
+            await Signal.PauseAsync(LanePause, current.Closing).NoContext();
         }
         catch (Exception e)
             when (e is OutcomeUnknownException { InnerException: null } || current.Closing.IsCancellationRequested)
@@ -303,7 +304,7 @@ internal sealed class SessionClient : IDisposable
     // Ends a freeze whose operator has gone, and learns of a seal.
     private async Task NudgeAsync(EpochRoute current)
     {
-        var statuses = await Task.WhenAll(current.Epoch.Members.Select(StatusAsync)).ConfigureAwait(false);
+        var statuses = await Task.WhenAll(current.Epoch.Members.Select(StatusAsync)).NoContext();
         foreach (
             var stalled in Certificate.Collect(
                 statuses.SelectMany(facts => facts),
@@ -312,7 +313,7 @@ internal sealed class SessionClient : IDisposable
             )
         )
         {
-            await PresentAsync(stalled, current.Closing).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await PresentAsync(stalled, current.Closing).NoThrow();
         }
 
         async Task<IReadOnlyList<Certificate>> StatusAsync(Member member)
@@ -321,10 +322,10 @@ internal sealed class SessionClient : IDisposable
             {
                 using var connection = await HostConnection
                     .OpenAsync(Directory.AddressOf(current.Epoch, member), FrontDoor.Standby, current.Closing)
-                    .ConfigureAwait(false);
-                await FollowAsync(connection, current.Closing).ConfigureAwait(false);
+                    .NoContext();
+                await FollowAsync(connection, current.Closing).NoContext();
                 return PeerWatch
-                    .Read(await connection.AskAsync(Request.Watch, default, current.Closing).ConfigureAwait(false))
+                    .Read(await connection.AskAsync(Request.Watch, default, current.Closing).NoContext())
                     .Facts;
             }
             catch (Exception e) when (FrameStream.IsLoss(e))
@@ -336,7 +337,7 @@ internal sealed class SessionClient : IDisposable
 
     private sealed class Session(HostChoice choice)
     {
-        public Guid Id { get; } = Guid.NewGuid();
+        public Guid Id { get; } = Entropy.NewGuid();
 
         public long Sequence { get; set; }
 

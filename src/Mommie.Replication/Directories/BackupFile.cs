@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Security.Cryptography;
 using Mommie.Replication.Execution;
 using Mommie.Runtime.Modules.Logs;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Directories;
@@ -26,7 +27,7 @@ internal static class BackupFile
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         using var file = new PendingFile(path);
         Append([.. Magic, header.FileFormat, .. header.Encode().Span]);
-        await foreach (var part in content.ConfigureAwait(false))
+        await foreach (var part in content.NoContext())
         {
             Append(part.Span);
         }

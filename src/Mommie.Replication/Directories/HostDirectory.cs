@@ -3,6 +3,7 @@ using Mommie.Replication.Execution;
 using Mommie.Replication.Network;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Logs;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Replication.Directories;
@@ -243,7 +244,7 @@ internal sealed record HostDirectory(string Location, string Name)
         if (slot.Proposal is null)
         {
             Disk.Replace(PathOf(RetiredFile), "The first epoch has been handed over.\n"u8);
-            await ShrinkAsync(Location, hurry).ConfigureAwait(false);
+            await ShrinkAsync(Location, hurry).NoContext();
             EraseFirst();
             return;
         }
@@ -254,7 +255,7 @@ internal sealed record HostDirectory(string Location, string Name)
             Disk.SyncDirectory(PathOf(KeyFiles.Epochs));
         }
 
-        await ShrinkAsync(slot.Location + Partial, hurry).ConfigureAwait(false);
+        await ShrinkAsync(slot.Location + Partial, hurry).NoContext();
         Delete(slot.Location + Partial);
     }
 
@@ -263,13 +264,15 @@ internal sealed record HostDirectory(string Location, string Name)
     {
         const long StepBytes = 4 << 20;
         var chunks = new DirectoryInfo(Path.Combine(node, "chunks"));
-        foreach (var pack in chunks.Exists ? chunks.GetFiles() : [])
+        foreach (
+            var pack in (chunks.Exists ? chunks.GetFiles() : []).OrderBy(file => file.Name, StringComparer.Ordinal)
+        )
         {
-            using var file = pack.Open(FileMode.Open, FileAccess.Write);
+            using var file = Disk.OpenPrivate(pack.FullName, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
             while (file.Length > StepBytes / 4 && !hurry.IsCancellationRequested)
             {
                 file.SetLength(Math.Max(0, file.Length - StepBytes));
-                await Signal.PauseAsync(TimeSpan.FromMilliseconds(60), hurry).ConfigureAwait(false);
+                await Signal.PauseAsync(TimeSpan.FromMilliseconds(60), hurry).NoContext();
             }
         }
     }

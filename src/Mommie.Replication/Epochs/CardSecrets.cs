@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Modules.Tokens.Mechanisms;
 using NSec.Cryptography;
 
@@ -45,7 +46,7 @@ internal sealed record CardSecrets(
         string[] own = [name, .. lanes];
         var member = MemberSecrets.Create();
         var keys = new MemberKeys(member);
-        var agreement = RandomNumberGenerator.GetBytes(X25519.PrivateKeySize);
+        var agreement = Entropy.Bytes(X25519.PrivateKeySize);
         using var exchange = Key.Import(X25519, agreement, KeyBlobFormat.RawPrivateKey);
         var issuers = PlannedKey
             .Of(plan)

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Epochs;
 
@@ -57,14 +58,25 @@ internal sealed class MemberKeys
         return new(secrets);
     }
 
+    /// <summary>A simulation has no TLS, and its seed cannot decide an ECDSA key.</summary>
     public static byte[] NewTlsKey()
     {
+        if (Simulated.IsRunning)
+        {
+            return Entropy.Bytes(32);
+        }
+
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         return key.ExportPkcs8PrivateKey();
     }
 
     public static string PinOf(byte[] tlsKey)
     {
+        if (Simulated.IsRunning)
+        {
+            return ChannelIdentity.PinOf(tlsKey);
+        }
+
         using var key = ECDsa.Create();
         key.ImportPkcs8PrivateKey(tlsKey, out _);
         return ChannelIdentity.PinOf(key.ExportSubjectPublicKeyInfo());

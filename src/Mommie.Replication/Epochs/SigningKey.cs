@@ -1,5 +1,5 @@
-using System.Security.Cryptography;
 using System.Text;
+using Mommie.Runtime.Modules.Platform;
 using NSec.Cryptography;
 
 namespace Mommie.Replication.Epochs;
@@ -33,7 +33,7 @@ internal sealed class SigningKey
 
     public byte[] Public { get; }
 
-    public static byte[] NewSeed() => RandomNumberGenerator.GetBytes(32);
+    public static byte[] NewSeed() => Entropy.Bytes(32);
 
     public static bool Verify(
         byte[]? publicKey,

@@ -3,6 +3,7 @@ using Mommie.Replication.Codecs;
 using Mommie.Replication.Messages;
 using Mommie.Replication.State;
 using Mommie.Runtime.Hosting.Observing;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Execution;
@@ -98,7 +99,7 @@ internal sealed class CommandExecutor<TCommand, TResult>(
     // An exception's own message may vary with the runtime and the locale, so answers include only the codec's.
     private Answer Error(AnswerStatus status, string reason, Exception cause)
     {
-        if (limiter.Allows(TimeSpan.FromMilliseconds(Environment.TickCount64)))
+        if (limiter.Allows(TimeSpan.FromMilliseconds(Clock.Milliseconds)))
         {
             ReplicationLog.CommandFailed(logger, node, reason, cause);
         }

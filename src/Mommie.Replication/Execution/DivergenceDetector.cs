@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Hosting.Observing;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Execution;
 
@@ -30,7 +31,7 @@ internal sealed class DivergenceDetector(string node, ILogger logger)
             {
                 known = outcome;
             }
-            else if (known != outcome && limiter.Allows(TimeSpan.FromMilliseconds(Environment.TickCount64)))
+            else if (known != outcome && limiter.Allows(TimeSpan.FromMilliseconds(Clock.Milliseconds)))
             {
                 var what = known.Answers != outcome.Answers ? "answers" : "states";
                 ReplicationLog.Diverged(logger, node, what, outcome.Position, "");

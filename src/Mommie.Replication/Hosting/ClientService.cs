@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Hosting;
 using Mommie.Replication.Clients;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Hosting;
 
@@ -9,7 +10,7 @@ internal sealed class ClientService(ServiceConnection connection, IHostApplicati
 {
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        await connection.Started.WaitAsync(cancellationToken).ConfigureAwait(false);
+        await connection.Started.WaitAsync(cancellationToken).NoContext();
         _ = WatchAsync();
     }
 
@@ -19,7 +20,7 @@ internal sealed class ClientService(ServiceConnection connection, IHostApplicati
     private async Task WatchAsync()
     {
         var completion = connection.Completion;
-        await completion.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await completion.NoThrow();
         if (completion.IsFaulted)
         {
             Environment.ExitCode = NodeService.StoppedExitCode;

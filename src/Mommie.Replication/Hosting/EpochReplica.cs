@@ -9,6 +9,7 @@ using Mommie.Replication.Protocols;
 using Mommie.Replication.Replicas;
 using Mommie.Replication.Sessions;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Hosting;
 
@@ -150,7 +151,7 @@ internal sealed class EpochReplica : IAsyncDisposable
             && View.StepAge < ThrottleTime
         )
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(5 << Math.Min(excess, 6)), cancellation).ConfigureAwait(false);
+            await Clock.DelayAsync(TimeSpan.FromMilliseconds(5 << Math.Min(excess, 6)), cancellation).NoContext();
         }
 
         if (envelope.Length < sizeof(long))
@@ -159,8 +160,8 @@ internal sealed class EpochReplica : IAsyncDisposable
         }
 
         Envelope.Stamp(envelope);
-        Volatile.Write(ref ticked, Environment.TickCount64);
-        return await OrderAsync(new(kind, envelope), cancellation).ConfigureAwait(false);
+        Volatile.Write(ref ticked, Clock.Milliseconds);
+        return await OrderAsync(new(kind, envelope), cancellation).NoContext();
     }
 
     /// <summary>
@@ -178,7 +179,7 @@ internal sealed class EpochReplica : IAsyncDisposable
                 return new(AnswerStatus.Outdated, default);
             }
 
-            var barrier = await OrderAsync(Call.Of(CallKind.Barrier), cancellation).ConfigureAwait(false);
+            var barrier = await OrderAsync(Call.Of(CallKind.Barrier), cancellation).NoContext();
             if (barrier.Status != AnswerStatus.Ok)
             {
                 return barrier;
@@ -191,7 +192,7 @@ internal sealed class EpochReplica : IAsyncDisposable
         Node.Post(() => supervisor.Read(read));
         await Signal.WaitAsync(read.Answer.Task, HostConnection.AnswerTime / 2, cancellation);
         read.Answer.TrySetResult(new(AnswerStatus.Retry, default));
-        return await read.Answer.Task.ConfigureAwait(false);
+        return await read.Answer.Task.NoContext();
     }
 
     /// <summary>Asks the replica to hand over its leadership.</summary>
@@ -214,9 +215,7 @@ internal sealed class EpochReplica : IAsyncDisposable
         {
             return Lanes is null
                 ? new(AnswerStatus.Retry, default)
-                : await Lanes
-                    .Batcher.SubmitAsync(call, HostConnection.AnswerTime / 2, cancellation)
-                    .ConfigureAwait(false);
+                : await Lanes.Batcher.SubmitAsync(call, HostConnection.AnswerTime / 2, cancellation).NoContext();
         }
         catch (OutcomeUnknownException)
         {
@@ -226,18 +225,18 @@ internal sealed class EpochReplica : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await stopping.CancelAsync().ConfigureAwait(false);
+        await Tasks.CancelAsync(stopping).NoContext();
         await Task.WhenAll(Node.DisposeAsync().AsTask(), Lanes?.DisposeAsync().AsTask() ?? Task.CompletedTask)
-            .ConfigureAwait(false);
+            .NoContext();
     }
 
     // Under PBFT the time advances only with t + 1 hosts' clocks, so those through which nobody calls report theirs too.
     private void TickIfDue()
     {
-        if (Environment.TickCount64 - Volatile.Read(ref ticked) > TickMilliseconds)
+        if (Clock.Milliseconds - Volatile.Read(ref ticked) > TickMilliseconds)
         {
-            Volatile.Write(ref ticked, Environment.TickCount64);
-            _ = Task.Run(() => OrderAsync(Call.Of(CallKind.Tick, ServiceClock.Local), Stopping));
+            Volatile.Write(ref ticked, Clock.Milliseconds);
+            _ = Tasks.Run(() => OrderAsync(Call.Of(CallKind.Tick, ServiceClock.Local), Stopping));
         }
     }
 }

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Mommie.Replication.Hosting;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication;
 
@@ -34,7 +35,7 @@ public sealed class Leadership
             yield return known;
             for (var pulse = host.Changed.Next; Leader == known; pulse = host.Changed.Next)
             {
-                await pulse.WaitAsync(cancellation).ConfigureAwait(false);
+                await pulse.WaitAsync(cancellation).NoContext();
             }
         }
     }

@@ -11,6 +11,7 @@ using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Hosting.Monitoring;
 using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Replication.Hosting;
@@ -20,7 +21,7 @@ namespace Mommie.Replication.Hosting;
 /// <param name="Options">The options.</param>
 /// <param name="Logger">The library's log.</param>
 /// <param name="Complete">Adds the host's services to a node.</param>
-/// <param name="Stop">Ends the .NET host.</param>
+/// <param name="Stop">Ends the .NET host, as a failure.</param>
 internal sealed record HostedApplication(
     Func<ICommandExecutor> Create,
     ReplicationOptions Options,
@@ -124,13 +125,13 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         door.Open(Address);
         server.Open();
         directory.Recover();
-        await Task.WhenAll(replicas.Select(StartAsync)).WaitAsync(cancellationToken).ConfigureAwait(false);
+        await Task.WhenAll(replicas.Select(StartAsync)).WaitAsync(cancellationToken).NoContext();
         if (Current is null)
         {
             ReplicationLog.Standby(Application.Logger, Name, Address);
         }
 
-        moving = Task.Run(MoveAsync, CancellationToken.None);
+        moving = Tasks.Run(MoveAsync);
     }
 
     public Task StopAsync(CancellationToken cancellationToken) => DisposeAsync().AsTask();
@@ -140,9 +141,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     /// <inheritdoc cref="Leadership.TransferAsync"/>
     public async Task<bool> TransferAsync(TimeSpan patience, CancellationToken cancellation) =>
         Current?.BeginTransfer() == true
-        && await Changed
-            .UntilAsync(() => Leader is { } next && next != Name, patience, cancellation)
-            .ConfigureAwait(false);
+        && await Changed.UntilAsync(() => Leader is { } next && next != Name, patience, cancellation).NoContext();
 
     public MemberKeys StandbyKeys() => directory.StandbyKeys ?? anonymous.Value;
 
@@ -228,7 +227,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         NoteCurrent();
         if (Current is { CanTransfer: true, View: { Leader: not null, Current.Record.Phase: Phase.Serving } } serving)
         {
-            warmUp ??= Task.Run(() => HostSession.WarmUpAsync(this, serving));
+            warmUp ??= Tasks.Run(() => HostSession.WarmUpAsync(this, serving));
         }
 
         return facts;
@@ -277,7 +276,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     public async Task<Answer> IntroduceAsync(Introduction introduction)
     {
         Extend(introduction.Links);
-        await installing.WaitAsync(stopping.Token).ConfigureAwait(false);
+        await installing.EnterAsync(stopping.Token).NoContext();
         try
         {
             if (introduction.Proposal is { } proposal && IsNew(proposal) && directory.Install(proposal) is { } slot)
@@ -286,8 +285,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
                 ImmutableInterlocked.Update(ref slots, list => list.Add(slot));
                 ReplicationLog.Staging(Application.Logger, Name, proposal.Epoch.Number, proposal.Epoch.Tag);
                 Open(slot);
-                await Task.WhenAll(replicas.Where(replica => replica.Slot == slot).Select(StartAsync))
-                    .ConfigureAwait(false);
+                await Task.WhenAll(replicas.Where(replica => replica.Slot == slot).Select(StartAsync)).NoContext();
                 Wake.Pulse();
             }
 
@@ -302,18 +300,18 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     /// <summary>Stops an epoch's nodes, and erases its keys and data.</summary>
     public async Task RetireAsync(EpochSlot slot)
     {
-        await installing.WaitAsync(stopping.Token).ConfigureAwait(false);
+        await installing.EnterAsync(stopping.Token).NoContext();
         try
         {
             if (replicas.Find(r => r.Slot == slot) is { } replica)
             {
                 ImmutableInterlocked.Update(ref replicas, list => list.Remove(replica));
                 replica.Node.SkipFinalSnapshot();
-                await replica.DisposeAsync().ConfigureAwait(false);
+                await replica.DisposeAsync().NoContext();
             }
 
             directory.SaveAddress(Address);
-            await directory.EraseAsync(slot, stopping.Token).ConfigureAwait(false);
+            await directory.EraseAsync(slot, stopping.Token).NoContext();
             ImmutableInterlocked.Update(ref slots, list => list.Remove(slot));
             Report(slot);
             Wake.Pulse();
@@ -358,14 +356,14 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     {
         try
         {
-            await replica.StartAsync().ConfigureAwait(false);
-            _ = replica.Node.Completion.ContinueWith(_ => Wake.Pulse(), TaskScheduler.Default);
+            await replica.StartAsync().NoContext();
+            replica.Node.Completion.NoThrow().GetAwaiter().OnCompleted(Wake.Pulse);
         }
         catch (Exception e) when (!IsChosen(replica.Slot))
         {
             ReplicationLog.HandoverFailed(Application.Logger, Name, e.Message);
             ImmutableInterlocked.Update(ref replicas, list => list.Remove(replica));
-            await replica.DisposeAsync().ConfigureAwait(false);
+            await replica.DisposeAsync().NoContext();
         }
     }
 
@@ -398,7 +396,6 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     {
         if (!stopping.IsCancellationRequested)
         {
-            Environment.ExitCode = NodeService.StoppedExitCode;
             Application.Stop();
         }
     }
@@ -425,7 +422,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         using var mover = new Mover(this, Application.Logger);
         try
         {
-            await mover.RunAsync(stopping.Token).ConfigureAwait(false);
+            await mover.RunAsync(stopping.Token).NoContext();
         }
         catch (Exception e)
         {
@@ -437,17 +434,17 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     // Leadership, callers and the replica leave one after another, so that no call waits for more than one of these changes.
     private async Task StopAsync()
     {
-        var hasLed = await TransferAsync(TransferTimeAtStop, CancellationToken.None).ConfigureAwait(false);
+        var hasLed = await TransferAsync(TransferTimeAtStop, CancellationToken.None).NoContext();
         var drainTime = hasLed ? DrainTime : TimeSpan.Zero;
-        await Task.Delay(drainTime).ConfigureAwait(false);
-        await stopping.CancelAsync().ConfigureAwait(false);
+        await Clock.DelayAsync(drainTime).NoContext();
+        await Tasks.CancelAsync(stopping).NoContext();
         door.Dispose();
         server.Dispose();
         probe.Dispose();
-        await Task.Delay(drainTime).ConfigureAwait(false);
-        await moving.ConfigureAwait(false);
-        await installing.WaitAsync().ConfigureAwait(false);
-        await Task.WhenAll(replicas.Select(replica => replica.DisposeAsync().AsTask())).ConfigureAwait(false);
+        await Clock.DelayAsync(drainTime).NoContext();
+        await moving.NoContext();
+        await installing.WaitAsync().NoContext();
+        await Task.WhenAll(replicas.Select(replica => replica.DisposeAsync().AsTask())).NoContext();
         Changed.Pulse();
     }
 }

@@ -123,7 +123,11 @@ public static class ReplicationServices
             options,
             logger,
             setup => MommieServices.Complete(setup, provider),
-            () => provider.GetRequiredService<IHostApplicationLifetime>().StopApplication()
+            () =>
+            {
+                Environment.ExitCode = NodeService.StoppedExitCode;
+                provider.GetRequiredService<IHostApplicationLifetime>().StopApplication();
+            }
         );
     }
 

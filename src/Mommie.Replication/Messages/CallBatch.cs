@@ -1,5 +1,6 @@
 using System.Buffers;
 using Mommie.Replication.Codecs;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Messages;
@@ -113,7 +114,7 @@ internal sealed record CallBatch(long Nonce, Outcome Seen, List<Call> Calls)
     /// <summary>Whether its client knows format 2. Such a client says so with a negative nonce, which older replicas ignore.</summary>
     public bool KnowsFormat2 => Nonce < 0;
 
-    public static long NewNonce() => ~Random.Shared.NextInt64();
+    public static long NewNonce() => ~Entropy.Number();
 
     /// <summary>Decodes a batch; null if it is malformed, which only a Byzantine client's is.</summary>
     public static CallBatch? Decode(IReadOnlyList<Page> pages)

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Network;
 
@@ -27,6 +28,18 @@ internal sealed class FrameStream(Stream stream) : IDisposable
                 or OperationCanceledException
                 or NotSupportedException;
 
+    /// <summary>The stream of what a <see cref="FrontDoor"/> has accepted.</summary>
+    public static Stream StreamOf(IDisposable connection)
+    {
+        if (connection is not Socket socket)
+        {
+            return (Stream)connection;
+        }
+
+        Configure(socket);
+        return new NetworkStream(socket, ownsSocket: true);
+    }
+
     public static void Configure(Socket socket)
     {
         socket.NoDelay = true;
@@ -39,13 +52,13 @@ internal sealed class FrameStream(Stream stream) : IDisposable
     /// <param name="cancellation">Ends the stream's use.</param>
     public async Task<Frame> ReadAsync(Func<int> limit, CancellationToken cancellation)
     {
-        await stream.ReadExactlyAsync(header, cancellation).ConfigureAwait(false);
+        await stream.FillAsync(header, cancellation).NoContext();
         var length = BinaryPrimitives.ReadInt32LittleEndian(header);
         var payload =
             length >= 0 && length <= limit()
                 ? GC.AllocateUninitializedArray<byte>(length)
                 : throw new InvalidDataException($"a message takes {length} bytes, and the limit is {limit()}");
-        await stream.ReadExactlyAsync(payload, cancellation).ConfigureAwait(false);
+        await stream.FillAsync(payload, cancellation).NoContext();
         return new(BinaryPrimitives.ReadInt32LittleEndian(header.AsSpan(sizeof(int))), header[^1], payload);
     }
 
@@ -57,10 +70,10 @@ internal sealed class FrameStream(Stream stream) : IDisposable
         BinaryPrimitives.WriteInt32LittleEndian(frame.AsSpan(sizeof(int)), id);
         frame[HeaderBytes - 1] = code;
         payload.CopyTo(frame.AsMemory(HeaderBytes));
-        await writing.WaitAsync(cancellation).ConfigureAwait(false);
+        await writing.EnterAsync(cancellation).NoContext();
         try
         {
-            await stream.WriteAsync(frame, CancellationToken.None).ConfigureAwait(false);
+            await stream.WriteAsync(frame, CancellationToken.None).NoContext();
         }
         finally
         {

@@ -1,10 +1,8 @@
-using System.Net.Security;
 using System.Net.Sockets;
-using System.Security.Cryptography.X509Certificates;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Hosting.Connections;
-using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Network;
 
@@ -34,27 +32,16 @@ internal abstract class HostConnection(string pin) : IDisposable
         CancellationToken cancellation
     )
     {
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        deadline.CancelAfter(ConnectTime);
-        var stream = new SslStream(
-            await ConnectAsync(address, FrontDoor.ServicePreamble, deadline.Token).ConfigureAwait(false)
-        );
+        using var deadline = new Deadline(ConnectTime, cancellation);
+        var stream = await ConnectAsync(address, FrontDoor.ServicePreamble, deadline.Token).NoContext();
         try
         {
-            string? pin = null;
-            var options = new SslClientAuthenticationOptions
-            {
-                TargetHost = serverName,
-                AllowTlsResume = false,
-                CertificateChainPolicy = ChannelOptions.Offline(),
-                RemoteCertificateValidationCallback = (_, certificate, _, _) => (pin = PinOf(certificate)) is not null,
-            };
-            await stream.AuthenticateAsClientAsync(options, deadline.Token).ConfigureAwait(false);
-            return new TlsConnection(stream, pin!);
+            var (secured, pin) = await Tls.Current.ConnectAsync(stream, serverName, deadline.Token).NoContext();
+            return new TlsConnection(secured, pin);
         }
         catch
         {
-            await stream.DisposeAsync().ConfigureAwait(false);
+            await stream.DisposeAsync().NoContext();
             throw;
         }
     }
@@ -62,14 +49,12 @@ internal abstract class HostConnection(string pin) : IDisposable
     /// <summary>Whether the host at an address says that its service has format 3. It takes no handshake.</summary>
     public static async Task<bool> ProbeAsync(string address, CancellationToken cancellation)
     {
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        deadline.CancelAfter(ConnectTime);
+        using var deadline = new Deadline(ConnectTime, cancellation);
         try
         {
-            using var stream = await ConnectAsync(address, FrontDoor.ProbePreamble, deadline.Token)
-                .ConfigureAwait(false);
+            using var stream = await ConnectAsync(address, FrontDoor.ProbePreamble, deadline.Token).NoContext();
             var answer = new byte[1];
-            await stream.ReadExactlyAsync(answer, deadline.Token).ConfigureAwait(false);
+            await stream.FillAsync(answer, deadline.Token).NoContext();
             return answer is [1];
         }
         catch (Exception e) when (FrameStream.IsLoss(e))
@@ -95,34 +80,31 @@ internal abstract class HostConnection(string pin) : IDisposable
         for (var before = -1; before < number(); )
         {
             before = number();
-            var answer = await AskAsync(Request.Chain, Call.Of(default, before).Payload, cancellation)
-                .ConfigureAwait(false);
+            var answer = await AskAsync(Request.Chain, Call.Of(default, before).Payload, cancellation).NoContext();
             extend(answer.Status == AnswerStatus.Ok ? ServiceJson.Read<Introduction>(answer.Payload.Span).Links : []);
         }
     }
 
     public abstract void Dispose();
 
-    private static string? PinOf(X509Certificate? certificate) =>
-        certificate is X509Certificate2 known
-            ? ChannelIdentity.PinOf(known.PublicKey.ExportSubjectPublicKeyInfo())
-            : null;
-
-    private static async Task<NetworkStream> ConnectAsync(
-        string address,
-        byte[] preamble,
-        CancellationToken cancellation
-    )
+    private static async Task<Stream> ConnectAsync(string address, byte[] preamble, CancellationToken cancellation)
     {
+        if (Simulated.Process is { } process)
+        {
+            var stream = await process.ConnectAsync(address, cancellation).NoContext();
+            stream.Write(preamble);
+            return stream;
+        }
+
         var (host, port) = Transport.Split(address);
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         try
         {
             // Options are set afterwards: a socket that has some cannot try several addresses on Unix.
-            await socket.ConnectAsync(host, port, cancellation).ConfigureAwait(false);
+            await socket.ConnectAsync(host, port, cancellation).NoContext();
             FrameStream.Configure(socket);
-            await socket.SendAsync(preamble, cancellation).ConfigureAwait(false);
-            return new(socket, ownsSocket: true);
+            await socket.SendAsync(preamble, cancellation).NoContext();
+            return new NetworkStream(socket, ownsSocket: true);
         }
         catch
         {

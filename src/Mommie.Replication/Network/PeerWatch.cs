@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Messages;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Network;
 
@@ -19,7 +20,8 @@ internal sealed class PeerWatch(Func<int> number, Action<IReadOnlyList<ChainLink
     private readonly ConcurrentDictionary<string, HostStatus> statuses = new();
 
     /// <summary>The facts of all watched hosts that answer. Nothing about them has been verified.</summary>
-    public IEnumerable<Certificate> Facts => statuses.Values.SelectMany(status => status.Facts);
+    public IEnumerable<Certificate> Facts =>
+        statuses.ToArray().OrderBy(host => host.Key, StringComparer.Ordinal).SelectMany(host => host.Value.Facts);
 
     /// <summary>Reads a status from an untrusted host.</summary>
     public static HostStatus Read(Answer answer)
@@ -44,7 +46,7 @@ internal sealed class PeerWatch(Func<int> number, Action<IReadOnlyList<ChainLink
         foreach (var address in addresses.Except(watches.Keys).ToList())
         {
             var stop = (watches[address] = new()).Token;
-            _ = Task.Run(() => WatchAsync(address, stop), stop);
+            _ = Tasks.Run(() => WatchAsync(address, stop));
         }
     }
 
@@ -56,15 +58,13 @@ internal sealed class PeerWatch(Func<int> number, Action<IReadOnlyList<ChainLink
         {
             try
             {
-                using var connection = await HostConnection
-                    .OpenAsync(address, FrontDoor.Standby, stop)
-                    .ConfigureAwait(false);
-                await PollAsync(connection, address, stop).ConfigureAwait(false);
+                using var connection = await HostConnection.OpenAsync(address, FrontDoor.Standby, stop).NoContext();
+                await PollAsync(connection, address, stop).NoContext();
             }
             catch (Exception e) when (FrameStream.IsLoss(e))
             {
                 statuses.TryRemove(address, out _);
-                await Signal.PauseAsync(RetryPause, stop).ConfigureAwait(false);
+                await Signal.PauseAsync(RetryPause, stop).NoContext();
             }
         }
     }
@@ -74,17 +74,17 @@ internal sealed class PeerWatch(Func<int> number, Action<IReadOnlyList<ChainLink
         for (var known = Array.Empty<byte>(); ; )
         {
             // Also bounds the work that a Byzantine host can cause.
-            var pace = Task.Delay(TimeSpan.FromMilliseconds(2), stop);
-            var answer = await connection.AskAsync(Request.Watch, known, stop).ConfigureAwait(false);
+            var pace = Clock.DelayAsync(TimeSpan.FromMilliseconds(2), stop);
+            var answer = await connection.AskAsync(Request.Watch, known, stop).NoContext();
             known = SHA256.HashData(answer.Payload.Span);
             var status = statuses[address] = Read(answer);
             changed();
             if (status.Number > number())
             {
-                await connection.FollowAsync(number, extend, stop).ConfigureAwait(false);
+                await connection.FollowAsync(number, extend, stop).NoContext();
             }
 
-            await pace.ConfigureAwait(false);
+            await pace.NoContext();
         }
     }
 }

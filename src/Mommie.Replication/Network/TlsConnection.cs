@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using System.Net.Security;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Messages;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Network;
 
@@ -18,7 +18,7 @@ internal sealed class TlsConnection : HostConnection
     private int lastId;
     private long silentSince;
 
-    public TlsConnection(SslStream stream, string pin)
+    public TlsConnection(Stream stream, string pin)
         : base(pin)
     {
         frames = new(stream);
@@ -33,8 +33,8 @@ internal sealed class TlsConnection : HostConnection
         CancellationToken cancellation
     )
     {
-        var (id, now) = (Interlocked.Increment(ref lastId), Environment.TickCount64);
-        var answer = pending[id] = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        var (id, now) = (Interlocked.Increment(ref lastId), Clock.Milliseconds);
+        var answer = pending[id] = new(Tasks.Asynchronous);
         try
         {
             var since = Interlocked.CompareExchange(ref silentSince, now, 0);
@@ -45,9 +45,9 @@ internal sealed class TlsConnection : HostConnection
 
             await frames
                 .WriteAsync(id, (byte)request, payload, cancellation)
-                .WaitAsync(SilenceTime, cancellation)
-                .ConfigureAwait(false);
-            return await answer.Task.WaitAsync(SilenceTime, cancellation).ConfigureAwait(false);
+                .Within(SilenceTime, cancellation)
+                .NoContext();
+            return await answer.Task.Within(SilenceTime, cancellation).NoContext();
         }
         catch (TimeoutException)
         {
@@ -68,7 +68,7 @@ internal sealed class TlsConnection : HostConnection
         {
             while (true)
             {
-                var frame = await frames.ReadAsync(() => MaxAnswerBytes, CancellationToken.None).ConfigureAwait(false);
+                var frame = await frames.ReadAsync(() => MaxAnswerBytes, CancellationToken.None).NoContext();
                 Volatile.Write(ref silentSince, 0);
                 pending.GetValueOrDefault(frame.Id)?.TrySetResult(new((AnswerStatus)frame.Code, frame.Payload));
             }

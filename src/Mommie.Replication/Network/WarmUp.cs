@@ -1,4 +1,5 @@
 using Mommie.Replication.Epochs;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Network;
 
@@ -10,9 +11,9 @@ internal static class WarmUp
     /// <summary>Runs once in a process, in the background.</summary>
     public static void Start(Epoch epoch)
     {
-        if (Interlocked.Exchange(ref isStarted, 1) == 0)
+        if (!Simulated.IsRunning && Interlocked.Exchange(ref isStarted, 1) == 0)
         {
-            _ = Task.Run(() => Run(epoch));
+            Tasks.Queue(() => Run(epoch));
         }
     }
 

@@ -1,10 +1,10 @@
-using System.Security.Cryptography;
 using Mommie.Replication.Clients;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
 using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Operating;
 
@@ -24,7 +24,7 @@ internal static class Adoption
     )
     {
         var members = await Task.WhenAll(keys.Replicas.Select(name => EnlistAsync(keys, name, cancellation)))
-            .ConfigureAwait(false);
+            .NoContext();
         var missing = members.Where(member => member.SigningKey is null).Select(member => member.Name).ToList();
         if (
             missing.Count > 0
@@ -52,8 +52,8 @@ internal static class Adoption
             ),
             credentials[^1].Keys[0]
         );
-        await connection.CallAsync(new(CallKind.Adopt, ServiceJson.Write(first)), cancellation).ConfigureAwait(false);
-        await connection.EnrolAsync(cancellation).ConfigureAwait(false);
+        await connection.CallAsync(new(CallKind.Adopt, ServiceJson.Write(first)), cancellation).NoContext();
+        await connection.EnrolAsync(cancellation).NoContext();
         var chain = connection.Sessions!.Chain;
         foreach (
             var caller in callers.Where(own =>
@@ -68,14 +68,13 @@ internal static class Adoption
     private static async Task<Member> EnlistAsync(ServiceDirectory keys, string name, CancellationToken cancellation)
     {
         var member = new Member(name, keys.Addresses.GetValueOrDefault(name, ""), null, null, []);
-        var request = new EnlistRequest(RandomNumberGenerator.GetBytes(16));
+        var request = new EnlistRequest(Entropy.Bytes(16));
         try
         {
             using var host = await HostConnection
                 .OpenAsync(member.Address, FrontDoor.Standby, cancellation)
-                .ConfigureAwait(false);
-            var answer = await host.AskAsync(Request.Enlist, ServiceJson.Write(request), cancellation)
-                .ConfigureAwait(false);
+                .NoContext();
+            var answer = await host.AskAsync(Request.Enlist, ServiceJson.Write(request), cancellation).NoContext();
             var enlistment = ServiceJson.Read<Enlistment>(answer.Payload.Span);
             return Enlistments.IsAuthentic(keys, name, request, enlistment)
                 ? member with

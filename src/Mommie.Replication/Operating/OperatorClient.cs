@@ -5,6 +5,7 @@ using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Operating;
 
@@ -19,7 +20,7 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
     /// <exception cref="ReconfigurationException">A replica cannot run format 3, or the service has not reached it before format 4.</exception>
     public async Task RaiseFormatAsync(int format, bool isForced, CancellationToken cancellation)
     {
-        await PingAsync(cancellation).ConfigureAwait(false);
+        await PingAsync(cancellation).NoContext();
         var step = (format, Connection.Sessions) switch
         {
             (CodecContext.LatestFormat, null) => throw new ReconfigurationException(
@@ -37,7 +38,7 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
             ),
             _ => Task.CompletedTask,
         };
-        await step.ConfigureAwait(false);
+        await step.NoContext();
     }
 
     /// <exception cref="TimeoutException">The service does not answer.</exception>
@@ -45,11 +46,11 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
     {
         try
         {
-            await Connection.CallAsync(Call.Of(CallKind.Ping), cancellation).ConfigureAwait(false);
+            await Connection.CallAsync(Call.Of(CallKind.Ping), cancellation).NoContext();
         }
         catch (OutcomeUnknownException e) when (e.InnerException is null)
         {
-            var connected = await Connection.ConnectedReplicasAsync().ConfigureAwait(false);
+            var connected = await Connection.ConnectedReplicasAsync().NoContext();
             throw new TimeoutException(
                 $"the service does not answer, and nothing was changed: {connected} of {Connection.ReplicaCount} replicas are connected"
             );
@@ -64,11 +65,8 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
     )
     {
         var begun = PingAndCallAsync(Call.Of(CallKind.BeginBackup, isFinal ? 1 : 0), cancellation);
-        var header = BackupHeader.Decode(await begun.ConfigureAwait(false));
-        return (
-            header,
-            await BackupFile.WriteAsync(path, header, ReadAsync(header, cancellation)).ConfigureAwait(false)
-        );
+        var header = BackupHeader.Decode(await begun.NoContext());
+        return (header, await BackupFile.WriteAsync(path, header, ReadAsync(header, cancellation)).NoContext());
     }
 
     public ValueTask DisposeAsync() => Connection.DisposeAsync();
@@ -77,8 +75,8 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
     // therefore only sent to a service that answers.
     private async Task<ReadOnlyMemory<byte>> PingAndCallAsync(Call call, CancellationToken cancellation)
     {
-        await PingAsync(cancellation).ConfigureAwait(false);
-        return await Connection.CallAsync(call, cancellation).ConfigureAwait(false);
+        await PingAsync(cancellation).NoContext();
+        return await Connection.CallAsync(call, cancellation).NoContext();
     }
 
     private async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAsync(
@@ -89,11 +87,11 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
         for (var offset = 0L; offset < header.Length; )
         {
             var read = Call.Of(CallKind.ReadBackup, header.Position, offset);
-            var part = await Connection.CallAsync(read, cancellation).ConfigureAwait(false);
+            var part = await Connection.CallAsync(read, cancellation).NoContext();
             offset += part.Length > 0 ? part.Length : throw new InvalidDataException("the replicas' backup ends early");
             yield return part;
         }
 
-        await Connection.CallAsync(Call.Of(CallKind.EndBackup, header.Position), cancellation).ConfigureAwait(false);
+        await Connection.CallAsync(Call.Of(CallKind.EndBackup, header.Position), cancellation).NoContext();
     }
 }

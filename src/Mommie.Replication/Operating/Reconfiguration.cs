@@ -7,6 +7,7 @@ using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
 using Mommie.Replication.Protocols;
 using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Operating;
 
@@ -54,7 +55,7 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
 
     public async Task<HandoverProgress> DescribeAsync(CancellationToken cancellation) =>
         ServiceJson.Read<HandoverProgress>(
-            (await connection.CallAsync(Call.Of(CallKind.Describe), cancellation).ConfigureAwait(false)).Span
+            (await connection.CallAsync(Call.Of(CallKind.Describe), cancellation).NoContext()).Span
         );
 
     /// <summary>Drops a proposal that has not been sealed.</summary>
@@ -86,8 +87,8 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
             {
                 using var host = await HostConnection
                     .OpenAsync(member.Address, member.ServerName, cancellation)
-                    .ConfigureAwait(false);
-                var answer = await host.AskAsync(Request.Blueprint, default, cancellation).ConfigureAwait(false);
+                    .NoContext();
+                var answer = await host.AskAsync(Request.Blueprint, default, cancellation).NoContext();
                 if (Epoch.HashOf(answer.Payload.Span) == hash)
                 {
                     return ServiceJson.Read<Blueprint>(answer.Payload.Span);
@@ -113,13 +114,13 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
             Epoch = "",
             ServiceFormat = Math.Max(
                 ServiceHeader.SessionFormat,
-                await connection.AskFormatAsync(cancellation).ConfigureAwait(false)
+                await connection.AskFormatAsync(cancellation).NoContext()
             ),
             Backup = null,
             Revision = null,
         };
         plan = plan with { DeploymentHash = PlanText.HashOf(plan) };
-        var cards = await CardsAsync(next, plan, key, cancellation).ConfigureAwait(false);
+        var cards = await CardsAsync(next, plan, key, cancellation).NoContext();
         var blueprint = ServiceJson.Write(
             new Blueprint(Blueprint.TextOf(plan), next.Source, cards, old.ToDictionary(m => m.Name, m => m.Address))
         );
@@ -128,7 +129,7 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
         {
             Format = Configuration.LatestFormat,
             Number = head.Number + 1,
-            Serial = (await DescribeAsync(cancellation).ConfigureAwait(false)).Serial + 1,
+            Serial = (await DescribeAsync(cancellation).NoContext()).Serial + 1,
             Predecessor = head.Id,
             Program = plan.Program,
             MaxByzantine = ServiceProtocol.Of(plan).MaxByzantine(cards.Length),
@@ -152,7 +153,7 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
         var epoch = Epoch.Sign(configuration, key);
         await connection
             .CallAsync(new(CallKind.Propose, ServiceJson.Write(new Proposal(epoch, blueprint))), cancellation)
-            .ConfigureAwait(false);
+            .NoContext();
         return epoch;
     }
 
@@ -166,7 +167,7 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
         {
             for (
                 var moved = Client.Moved.Next;
-                !await IsOpenAsync(proposed, cancellation).ConfigureAwait(false);
+                !await IsOpenAsync(proposed, cancellation).NoContext();
                 moved = Client.Moved.Next
             )
             {
@@ -175,8 +176,8 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
         }
         finally
         {
-            await done.CancelAsync().ConfigureAwait(false);
-            await relay.ConfigureAwait(false);
+            await Tasks.CancelAsync(done).NoContext();
+            await relay.NoContext();
         }
     }
 
@@ -185,7 +186,7 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
         HandoverProgress progress;
         try
         {
-            progress = await DescribeAsync(cancellation).ConfigureAwait(false);
+            progress = await DescribeAsync(cancellation).NoContext();
         }
         catch (OutcomeUnknownException e) when (e.InnerException is null)
         {
@@ -233,7 +234,7 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
             foreach (var certificate in certificates.Where(c => !presented.Contains(c.Fact)).ToList())
             {
                 var presenting = Client.PresentAsync(certificate, done);
-                await presenting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await presenting.NoThrow();
                 presented.UnionWith(presenting.IsCompletedSuccessfully ? [certificate.Fact] : []);
             }
 
@@ -246,27 +247,29 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var cards = next.Members.Select(member => CardAsync(member, plan, key, over.Token)).ToList();
-        await foreach (var card in Task.WhenEach(cards).ConfigureAwait(false))
+        for (var pending = cards.ToList(); pending.Count > 0; )
         {
+            var card = await Task.WhenAny(pending).NoContext();
+            pending.Remove(card);
             if (!card.IsCompletedSuccessfully)
             {
-                await over.CancelAsync().ConfigureAwait(false);
-                await card.ConfigureAwait(false);
+                await Tasks.CancelAsync(over).NoContext();
+                await card.NoContext();
             }
         }
 
-        return await Task.WhenAll(cards).ConfigureAwait(false);
+        return await Task.WhenAll(cards).NoContext();
     }
 
     private async Task<Card> CardAsync(Candidate member, Plan plan, SigningKey key, CancellationToken cancellation)
     {
         var text = ServiceJson.Write(new CardRequest(Head.Id, member.Name, member.Lanes, Blueprint.TextOf(plan)));
         var request = ServiceJson.Write(new Signed(text, key.Sign(Purpose.CardRequest, text)));
-        for (var deadline = Environment.TickCount64 + (long)Patience.TotalMilliseconds; ; )
+        for (var deadline = Clock.Milliseconds + (long)Patience.TotalMilliseconds; ; )
         {
             try
             {
-                var answer = await AskAsync(member, request, cancellation).ConfigureAwait(false);
+                var answer = await AskAsync(member, request, cancellation).NoContext();
                 var card =
                     answer.Status == AnswerStatus.Ok
                         ? ServiceJson.Read<Card>(answer.Payload.Span)
@@ -282,7 +285,7 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
             }
             catch (Exception e) when (FrameStream.IsLoss(e) && !cancellation.IsCancellationRequested)
             {
-                if (Environment.TickCount64 > deadline)
+                if (Clock.Milliseconds > deadline)
                 {
                     throw new ReconfigurationException(
                         $"the host of {member.Name} does not answer at {member.Address} ({e.Message}): start it, or replace or remove it"
@@ -290,30 +293,26 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
                 }
 
                 report($"waiting for the host of {member.Name} at {member.Address}: {e.Message}");
-                await Task.Delay(RetryPause, cancellation).ConfigureAwait(false);
+                await Clock.DelayAsync(RetryPause, cancellation).NoContext();
             }
         }
     }
 
     private async Task<Answer> AskAsync(Candidate member, byte[] request, CancellationToken cancellation)
     {
-        using var host = await HostConnection
-            .OpenAsync(member.Address, member.ServerName, cancellation)
-            .ConfigureAwait(false);
+        using var host = await HostConnection.OpenAsync(member.Address, member.ServerName, cancellation).NoContext();
         if (host.Pin != member.TlsPin)
         {
             throw new InvalidDataException("it does not have the expected key");
         }
 
-        var known = PeerWatch
-            .Read(await host.AskAsync(Request.Watch, default, cancellation).ConfigureAwait(false))
-            .Number;
+        var known = PeerWatch.Read(await host.AskAsync(Request.Watch, default, cancellation).NoContext()).Number;
         for (var number = Math.Max(known, 0); Client.Chain.After(number) is { Count: > 0 } links; number += links.Count)
         {
             await host.AskAsync(Request.Introduce, ServiceJson.Write(new Introduction(links)), cancellation)
-                .ConfigureAwait(false);
+                .NoContext();
         }
 
-        return await host.AskAsync(Request.Card, request, cancellation).ConfigureAwait(false);
+        return await host.AskAsync(Request.Card, request, cancellation).NoContext();
     }
 }

@@ -4,6 +4,7 @@ using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Runtime.Hosting.Nodes;
 using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Wire;
 
@@ -59,7 +60,7 @@ internal static class ReplicaRescuer
         );
         var hash = await BackupFile
             .WriteAsync(path, header, PartsOf(content, cancellation).ToAsyncEnumerable())
-            .ConfigureAwait(false);
+            .NoContext();
         return new(replica.Name, header, hash, recorder.Batches.Count, unconfirmed, files.Diverged);
     }
 

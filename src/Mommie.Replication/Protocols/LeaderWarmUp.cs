@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Mommie.Replication.Execution;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Wire;
 
@@ -52,7 +53,7 @@ internal sealed class LeaderWarmUp : INodeHost, IReplicatedState
     /// <summary>Runs in the background, once per process, if the program can transfer its leadership.</summary>
     public static void Start(ServiceProtocol protocol)
     {
-        if (protocol.Transfer is not null && Started.TryAdd(protocol, true))
+        if (protocol.Transfer is not null && !Simulated.IsRunning && Started.TryAdd(protocol, true))
         {
             _ = Task.Factory.StartNew(
                 () => Run(protocol),

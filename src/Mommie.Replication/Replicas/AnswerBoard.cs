@@ -1,3 +1,5 @@
+using Mommie.Runtime.Modules.Platform;
+
 namespace Mommie.Replication.Replicas;
 
 /// <summary>The digests of a replica's recent answers, for callers that do not trust the host through which they call.</summary>
@@ -42,7 +44,7 @@ internal sealed class AnswerBoard
         var key = KeyOf(envelope);
         if (!answers.TryGetValue(key, out var entry))
         {
-            answers[key] = entry = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            answers[key] = entry = new(Tasks.Asynchronous);
             byAge.Enqueue(key);
         }
 

@@ -1,6 +1,6 @@
-using System.Diagnostics;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting.Nodes;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Replicas;
 
@@ -20,19 +20,19 @@ internal sealed class BusySignal : IDisposable
     private readonly HashSet<Principal> peers;
     private readonly Dictionary<Principal, long> heard = [];
     private readonly Lock gate = new();
-    private readonly Timer timer;
+    private readonly ITimer timer;
     private long began;
 
     public BusySignal(ExtensionHost host, HashSet<Principal> peers)
     {
         (this.host, this.peers) = (host, peers);
-        timer = new(_ => Signal(), null, Period, Period);
+        timer = Clock.Provider.CreateTimer(_ => Signal(), null, Period, Period);
     }
 
     /// <summary>Its length is that of no other report.</summary>
     public static ReadOnlySpan<byte> Report => [1];
 
-    public void Begin() => Volatile.Write(ref began, Stopwatch.GetTimestamp());
+    public void Begin() => Volatile.Write(ref began, Clock.Timestamp);
 
     /// <summary>Returns only once the timer has let go of the links.</summary>
     public void End()
@@ -46,8 +46,8 @@ internal sealed class BusySignal : IDisposable
     /// <summary>A follower waits for a busy leader, and a leader for a majority that it would otherwise miss.</summary>
     public void Receive(Principal peer, string? leader)
     {
-        heard[peer] = Stopwatch.GetTimestamp();
-        var busy = heard.Values.Count(time => Stopwatch.GetElapsedTime(time) < HoldTime);
+        heard[peer] = Clock.Timestamp;
+        var busy = heard.Values.Count(time => Clock.Since(time) < HoldTime);
         if (leader == peer.Name || (leader == host.Setup.Self.Name && 2 * busy > peers.Count))
         {
             host.HoldTimers(HoldTime);
@@ -62,7 +62,7 @@ internal sealed class BusySignal : IDisposable
         {
             if (
                 Volatile.Read(ref began) is not 0 and var start
-                && Stopwatch.GetElapsedTime(start) is var age
+                && Clock.Since(start) is var age
                 && age >= Period
                 && age < Patience
             )

@@ -1,9 +1,9 @@
-using System.Diagnostics;
 using System.Text;
 using Microsoft.Extensions.Logging;
 using Microsoft.Win32.SafeHandles;
 using Mommie.Replication.Directories;
 using Mommie.Runtime.Hosting.Observing;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Replicas;
 
@@ -21,7 +21,7 @@ internal sealed class ExecutionWatch : IDisposable
     private readonly ILogger logger;
     private readonly LogLimiter limiter = new();
     private readonly SafeFileHandle record;
-    private readonly Timer timer;
+    private readonly ITimer timer;
     private TimeSpan? recordsUntil;
     private bool isRecording;
     private bool hasFailed;
@@ -40,21 +40,21 @@ internal sealed class ExecutionWatch : IDisposable
         // The file is absent after an orderly stop.
         isRecording = File.Exists(files.ExecutingPath);
         record = File.OpenHandle(files.ExecutingPath, FileMode.OpenOrCreate, FileAccess.Write, FileShare.Read);
-        timer = new(_ => ReportHang(), null, HangTime, HangTime / 5);
+        Simulated.Process?.Own(record);
+        timer = Clock.Provider.CreateTimer(_ => ReportHang(), null, HangTime, HangTime / 5);
     }
 
     /// <summary>The time that all finished batches took.</summary>
     public TimeSpan Total { get; private set; }
 
     /// <summary>How long the current batch has taken; any thread may ask.</summary>
-    public TimeSpan Age =>
-        Volatile.Read(ref began) is not 0 and var start ? Stopwatch.GetElapsedTime(start) : TimeSpan.Zero;
+    public TimeSpan Age => Volatile.Read(ref began) is not 0 and var start ? Clock.Since(start) : TimeSpan.Zero;
 
     public void Begin(long batch)
     {
         position = batch;
         Record(batch);
-        Volatile.Write(ref began, Stopwatch.GetTimestamp());
+        Volatile.Write(ref began, Clock.Timestamp);
     }
 
     public void End()
@@ -63,7 +63,7 @@ internal sealed class ExecutionWatch : IDisposable
         Volatile.Write(ref began, 0);
         Record(0);
         Total += time;
-        if (time >= SlowTime && limiter.Allows(TimeSpan.FromMilliseconds(Environment.TickCount64)))
+        if (time >= SlowTime && limiter.Allows(TimeSpan.FromMilliseconds(Clock.Milliseconds)))
         {
             ReplicationLog.Slow(logger, node, position, (long)time.TotalMilliseconds);
         }

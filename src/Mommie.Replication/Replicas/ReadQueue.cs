@@ -4,6 +4,7 @@ using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Protocols;
 using Mommie.Runtime.Hosting.Nodes;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Replication.Replicas;
@@ -14,7 +15,7 @@ namespace Mommie.Replication.Replicas;
 internal sealed record PendingRead(List<Call> Queries, long? Barrier)
 {
     /// <summary>The answers, or why there are none. Whoever gives up completes it.</summary>
-    public TaskCompletionSource<Answer> Answer { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    public TaskCompletionSource<Answer> Answer { get; } = new(Tasks.Asynchronous);
 }
 
 /// <summary>

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Diagnostics;
 using Microsoft.Extensions.Logging;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
@@ -11,6 +10,7 @@ using Mommie.Runtime;
 using Mommie.Runtime.Hosting.Nodes;
 using Mommie.Runtime.Hosting.Observing;
 using Mommie.Runtime.Modules.Logs;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Wire;
 
@@ -272,9 +272,9 @@ internal sealed class ReplicaSupervisor(
             return;
         }
 
-        var start = Stopwatch.GetTimestamp();
+        var start = Clock.Timestamp;
         var outcome = new Outcome(state.Position, 0, state.StateDigest());
-        (digested, digestedAt, digestPause) = (state.Position, now, Stopwatch.GetElapsedTime(start) * DigestCostFactor);
+        (digested, digestedAt, digestPause) = (state.Position, now, Clock.Since(start) * DigestCostFactor);
         var entry = new ArrayBufferWriter<byte>(Outcome.Size);
         outcome.WriteTo(entry);
         Host.Log(entry.WrittenSpan);
@@ -300,7 +300,7 @@ internal sealed class ReplicaSupervisor(
         }
 
         outvoted ??= dissent.IsOutvoted ? dissent : null;
-        if (limiter.Allows(TimeSpan.FromMilliseconds(Environment.TickCount64)))
+        if (limiter.Allows(TimeSpan.FromMilliseconds(Clock.Milliseconds)))
         {
             ReplicationLog.Diverged(
                 logger,

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using System.Diagnostics;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Handovers;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Replicas;
@@ -38,13 +38,13 @@ internal sealed class ReplicaView(Action changed)
     public AnswerBoard Answers { get; } = new();
 
     /// <summary>How long the handover to a successor has been at its present step.</summary>
-    public TimeSpan StepAge => Stopwatch.GetElapsedTime(Volatile.Read(ref stepBegan));
+    public TimeSpan StepAge => Clock.Since(Volatile.Read(ref stepBegan));
 
     public void Show(EpochView view)
     {
         if (StepOf(view) != StepOf(current))
         {
-            Volatile.Write(ref stepBegan, Stopwatch.GetTimestamp());
+            Volatile.Write(ref stepBegan, Clock.Timestamp);
         }
 
         current = view;

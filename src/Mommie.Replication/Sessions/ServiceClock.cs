@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Sessions;
 
@@ -15,7 +16,7 @@ internal sealed class ServiceClock
 
     private readonly SortedDictionary<string, long> ticks = new(StringComparer.Ordinal);
 
-    public static long Local => DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
+    public static long Local => Clock.Provider.GetUtcNow().ToUnixTimeMilliseconds();
 
     public long Now { get; private set; }
 

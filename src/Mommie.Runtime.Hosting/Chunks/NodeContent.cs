@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Nodes.Promises;
 using Mommie.Runtime.Wire;
@@ -16,7 +17,8 @@ internal sealed class NodeContent(Plan plan, HostLimits limits)
         (Principal Payer, List<(string Type, Content Value)> Contents)
     > charged = [];
 
-    public ChunkStore Store { get; } = new([.. plan.Chunking!.Select(line => line.Type)], limits.HashesShortFields);
+    public ChunkStore Store { get; } =
+        new([.. plan.Chunking!.Select(line => line.Type)], limits.HashesShortFields, keepsAll: Simulated.IsRunning);
 
     public ChunkQuota Quota { get; } = new(plan, limits);
 

@@ -4,6 +4,7 @@ using Mommie.Runtime.Hosting.Loops;
 using Mommie.Runtime.Hosting.Monitoring;
 using Mommie.Runtime.Hosting.Nodes;
 using Mommie.Runtime.Hosting.Observing;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime.Hosting;
@@ -177,9 +178,9 @@ public sealed class ClientGateway : IAsyncDisposable
     private async Task StopAsync()
     {
         disposing.Cancel();
-        await loop.RunAsync(() => Task.WhenAll(clients.Values.Select(c => c.Node.StopAsync()))).ConfigureAwait(false);
+        await loop.RunAsync(() => Task.WhenAll(clients.Values.Select(c => c.Node.StopAsync()))).NoContext();
         loop.Stop();
-        await loop.Ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await loop.Ended.NoThrow();
         monitor.Dispose();
         Each(client => client.Node.Release());
     }
@@ -346,7 +347,7 @@ public sealed class ClientGateway : IAsyncDisposable
         /// <summary>How many OUTPUTs the client had emitted before it got the call.</summary>
         public long EarlierOutputs { get; set; }
 
-        public TaskCompletionSource<NodeCall> Answer { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        public TaskCompletionSource<NodeCall> Answer { get; } = new(Tasks.Asynchronous);
     }
 
     private sealed class Client

@@ -1,3 +1,5 @@
+using Mommie.Runtime.Modules.Platform;
+
 namespace Mommie.Runtime.Hosting.Connections;
 
 /// <summary>How long to wait before something is tried again.</summary>
@@ -14,5 +16,5 @@ internal static class Backoff
 
     /// <summary>The same, made up to a half longer by chance: many that were cut off together do not return together.</summary>
     public static TimeSpan Scattered(HostLimits limits, int attempt) =>
-        Pause(limits, attempt) * (1 + (Random.Shared.NextDouble() / 2));
+        Pause(limits, attempt) * (1 + (Entropy.Fraction() / 2));
 }

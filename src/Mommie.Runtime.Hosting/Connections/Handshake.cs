@@ -4,6 +4,7 @@ using System.Text;
 using Mommie.Runtime.Hosting.Connections.Security;
 using Mommie.Runtime.Hosting.Durability;
 using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Modules.Tokens;
 
 namespace Mommie.Runtime.Hosting.Connections;
@@ -203,7 +204,7 @@ internal sealed class Handshake(
     private async Task<byte[]> ReadAsync(Message expected)
     {
         var header = new byte[3];
-        await stream.ReadExactlyAsync(header, deadline);
+        await stream.FillAsync(header, deadline);
         var length = BinaryPrimitives.ReadUInt16LittleEndian(header) - 1;
         var kind = (Message)header[2];
         var largest = kind == Message.Proof ? PlanCheck.LargestProof : LargestMessage;
@@ -213,7 +214,7 @@ internal sealed class Handshake(
         }
 
         var content = new byte[length];
-        await stream.ReadExactlyAsync(content, deadline);
+        await stream.FillAsync(content, deadline);
         return kind == expected ? content : throw new HandshakeException("refused: " + Readable(content));
     }
 

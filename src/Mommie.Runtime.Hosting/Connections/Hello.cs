@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Runtime.Hosting.Connections;
 
@@ -49,7 +50,7 @@ internal sealed record Hello(
     /// <summary>A fresh nonce that signals support for protocols 2 and 3.</summary>
     public static Guid NewNonce()
     {
-        var bytes = RandomNumberGenerator.GetBytes(16);
+        var bytes = Entropy.Bytes(16);
         Protocol3Prefix.CopyTo(bytes);
         bytes[6] = (byte)((Protocol2Uuid << 4) | (bytes[6] & 0x0F));
         return new(bytes, bigEndian: true);

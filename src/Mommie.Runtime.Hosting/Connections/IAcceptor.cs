@@ -5,7 +5,8 @@ namespace Mommie.Runtime.Hosting.Connections;
 /// <summary>The source of a node's inbound connections. Nothing asynchronous has been done with its sockets.</summary>
 internal interface IAcceptor : IDisposable
 {
-    ValueTask<Socket> AcceptAsync(CancellationToken cancellation);
+    /// <returns>A <see cref="Socket"/>, or a simulation's <see cref="Stream"/>.</returns>
+    ValueTask<IDisposable> AcceptAsync(CancellationToken cancellation);
 }
 
 /// <summary>A listening socket that one node owns.</summary>
@@ -19,7 +20,8 @@ internal sealed class SocketAcceptor : IAcceptor
         socket.Listen(backlog);
     }
 
-    public ValueTask<Socket> AcceptAsync(CancellationToken cancellation) => socket.AcceptAsync(cancellation);
+    public async ValueTask<IDisposable> AcceptAsync(CancellationToken cancellation) =>
+        await socket.AcceptAsync(cancellation);
 
     public void Dispose() => socket.Dispose();
 }

@@ -1,4 +1,5 @@
 using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Runtime.Hosting.Connections;
@@ -11,7 +12,7 @@ internal sealed class Identity
 
     public Identity(Plan plan, Principal me, Guid? incarnation = null)
     {
-        Incarnation = incarnation ?? Guid.NewGuid();
+        Incarnation = incarnation ?? Entropy.NewGuid();
         this.plan = plan;
         Me = me;
         others = plan

@@ -23,7 +23,7 @@ internal sealed class Listener(EventLoop loop, IAcceptor socket, HostLimits limi
     /// <summary>Accepts until it is closed.</summary>
     /// <param name="greet">Does everything with a connection, until it is over.</param>
     /// <param name="failed">Told of what went wrong with the socket.</param>
-    public async Task AcceptAsync(Func<Socket, Greeting, Task> greet, Action<Exception> failed)
+    public async Task AcceptAsync(Func<IDisposable, Greeting, Task> greet, Action<Exception> failed)
     {
         while (!closing.IsCancellationRequested)
         {

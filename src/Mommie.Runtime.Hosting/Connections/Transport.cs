@@ -5,6 +5,7 @@ using Mommie.Runtime.Hosting.Connections.Sharing;
 using Mommie.Runtime.Hosting.Loops;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Runtime.Hosting.Connections;
 
@@ -80,9 +81,9 @@ internal sealed class Transport(ChannelIdentity? identity, EventLoop loop, TimeS
     /// <exception cref="SocketException">Nobody listens there.</exception>
     public async Task<Stream> ConnectAsync(string address, CancellationToken deadline)
     {
-        var (host, port) = Split(address);
-        var all = IPAddress.TryParse(host, out var known) ? [known] : await Dns.GetHostAddressesAsync(host, deadline);
-        var stream = await ConnectAsync([.. all.Select(ip => new IPEndPoint(ip, port))], deadline);
+        var stream = await (
+            Simulated.Process?.ConnectAsync(address, deadline) ?? ResolveAndConnectAsync(address, deadline)
+        );
         try
         {
             if (Route is not null)
@@ -166,8 +167,13 @@ internal sealed class Transport(ChannelIdentity? identity, EventLoop loop, TimeS
     }
 
     /// <summary>What goes over a socket that was accepted.</summary>
-    public Stream StreamOf(Socket socket)
+    public Stream StreamOf(IDisposable accepted)
     {
+        if (accepted is not Socket socket)
+        {
+            return (Stream)accepted;
+        }
+
         socket.NoDelay = true;
         return loop.StreamOf(socket);
     }
@@ -183,7 +189,7 @@ internal sealed class Transport(ChannelIdentity? identity, EventLoop loop, TimeS
     )
     {
         var preamble = new byte[PreambleSize];
-        await stream.ReadExactlyAsync(preamble, deadline);
+        await stream.FillAsync(preamble, deadline);
         if (preamble.AsSpan().SequenceEqual(Plain))
         {
             return (stream, null, false);
@@ -202,6 +208,13 @@ internal sealed class Transport(ChannelIdentity? identity, EventLoop loop, TimeS
         var tls = new SslStream(stream);
         await tls.AuthenticateAsServerAsync(Channel.ForAccepting(), deadline);
         return (tls, Channel.OwnerOf(tls.RemoteCertificate), false);
+    }
+
+    private async Task<Stream> ResolveAndConnectAsync(string address, CancellationToken deadline)
+    {
+        var (host, port) = Split(address);
+        var all = IPAddress.TryParse(host, out var known) ? [known] : await Dns.GetHostAddressesAsync(host, deadline);
+        return await ConnectAsync([.. all.Select(ip => new IPEndPoint(ip, port))], deadline);
     }
 
     private ChannelOptions Channel =>

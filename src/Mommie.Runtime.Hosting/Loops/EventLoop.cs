@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Runtime.Hosting.Loops;
 
@@ -21,10 +22,11 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
     private readonly TimeProvider time;
     private readonly long started;
     private readonly ITimer? alarm;
-    private readonly Poller? poller = Poller.Create();
+    private readonly ISimulatedProcess? simulated = Simulated.Process;
+    private readonly Poller? poller = Simulated.IsRunning ? null : Poller.Create();
     private readonly PriorityQueue<Action, TimeSpan> timers = new();
-    private readonly Thread thread;
-    private readonly TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Thread? thread;
+    private readonly TaskCompletionSource ended = new(Tasks.Asynchronous);
     private List<(SendOrPostCallback Callback, object? State)> arriving = [];
     private List<(SendOrPostCallback Callback, object? State)> arrived = [];
     private List<ILoopMember> ready = [];
@@ -44,8 +46,9 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
             poller is not null && time == TimeProvider.System
                 ? null
                 : time.CreateTimer(static loop => ((EventLoop)loop!).Wake(), this, Timeout.InfiniteTimeSpan, default);
-        thread = new Thread(Work) { IsBackground = true, Name = name };
-        thread.Start();
+        thread = simulated is null ? new Thread(Work) { IsBackground = true, Name = name } : null;
+        thread?.Start();
+        simulated?.Queue(Step);
     }
 
     /// <inheritdoc/>
@@ -71,7 +74,7 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
         }
 
         // What still waits for something when the loop is gone must come to its end all the same.
-        ThreadPool.QueueUserWorkItem(static item => item.d(item.state), (d, state), preferLocal: false);
+        Queue(d, state);
     }
 
     /// <inheritdoc/>
@@ -87,7 +90,7 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
     /// <summary>Runs something on the loop, with everything that it awaits.</summary>
     public Task<T> RunAsync<T>(Func<Task<T>> work)
     {
-        var result = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var result = new TaskCompletionSource<T>(Tasks.Asynchronous);
         Post(
             async _ =>
             {
@@ -163,9 +166,11 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
         Stop();
         if (Thread.CurrentThread != thread)
         {
-            thread.Join();
+            thread?.Join();
         }
     }
+
+    private static void Queue(SendOrPostCallback callback, object? state) => Tasks.Queue(() => callback(state));
 
     private void Wake()
     {
@@ -181,7 +186,11 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
         if (waiting)
         {
             waiting = false;
-            if (poller is null)
+            if (simulated is not null)
+            {
+                simulated.Queue(Step);
+            }
+            else if (poller is null)
             {
                 Monitor.Pulse(posting);
             }
@@ -195,12 +204,32 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
     private void Work()
     {
         SetSynchronizationContext(this);
+        while (RunOnce()) { }
+    }
+
+    // A simulated loop has no thread. Its process gives it one turn at a time, and Signal ends its sleep.
+    private void Step()
+    {
+        var outer = Current;
+        SetSynchronizationContext(this);
+        if (RunOnce())
+        {
+            simulated!.Queue(Step);
+        }
+
+        SetSynchronizationContext(outer);
+    }
+
+    // False once the loop has ended, or a simulated one has fallen asleep.
+    private bool RunOnce()
+    {
         Exception? fault = null;
         try
         {
-            while (Next())
+            if (Next())
             {
                 Turn();
+                return true;
             }
         }
         catch (Exception e)
@@ -209,6 +238,16 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
             Faulted?.Invoke(e);
         }
 
+        if (fault is not null || stopping)
+        {
+            End(fault);
+        }
+
+        return false;
+    }
+
+    private void End(Exception? fault)
+    {
         List<(SendOrPostCallback Callback, object? State)> left;
         lock (posting)
         {
@@ -268,6 +307,10 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
             }
 
             Sleep(next);
+            if (simulated is not null)
+            {
+                return false;
+            }
         }
     }
 
@@ -288,7 +331,7 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
 
         lock (posting)
         {
-            while (waiting)
+            while (waiting && simulated is null)
             {
                 Monitor.Wait(posting);
             }
@@ -302,7 +345,7 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
         var now = time.GetElapsedTime(started) - heldUp;
         var expected = asleepUntil > now ? now : Max(Now, asleepUntil);
         asleepUntil = default;
-        if (time == TimeProvider.System && now - expected > LongestDelay)
+        if (time == Clock.Provider && now - expected > LongestDelay)
         {
             heldUp += now - expected - LongestDelay;
             now = expected + LongestDelay;

@@ -3,6 +3,7 @@ using System.Diagnostics;
 using Mommie.Runtime.Hosting.Loops;
 using Mommie.Runtime.Hosting.Monitoring.Status;
 using Mommie.Runtime.Hosting.Nodes;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Runtime.Hosting.Monitoring;
 
@@ -31,8 +32,11 @@ internal sealed class NodeMonitor : IDisposable
         this.loop = loop;
         this.nodes = nodes;
         inspectors = [.. nodes.Select(node => new NodeInspector(node))];
-        NodeGauges.Create(nodes, Reports);
-        Monitors[this] = true;
+        if (!Simulated.IsRunning)
+        {
+            NodeGauges.Create(nodes, Reports);
+            Monitors[this] = true;
+        }
     }
 
     /// <summary>The monitors of every <see cref="NodeHost"/> and <see cref="ClientGateway"/> of this process.</summary>
@@ -47,7 +51,7 @@ internal sealed class NodeMonitor : IDisposable
     /// <summary>Starts the nodes; called on the loop. They are reported as starting until all have recovered.</summary>
     public void Start(CancellationToken cancellation)
     {
-        server ??= StatusServer.Open([.. nodes.Select(node => node.Setup)], ReportsAsync);
+        server ??= Simulated.IsRunning ? null : StatusServer.Open([.. nodes.Select(node => node.Setup)], ReportsAsync);
         try
         {
             foreach (var node in nodes)

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Runtime.Hosting.Monitoring;
 
@@ -12,7 +13,10 @@ internal sealed class ReadinessProbe : IDisposable
     public ReadinessProbe(string directory, Func<NodeHealth?> check)
     {
         (Directory, Check) = (directory, check);
-        Probes[this] = true;
+        if (!Simulated.IsRunning)
+        {
+            Probes[this] = true;
+        }
     }
 
     public static ICollection<ReadinessProbe> All => Probes.Keys;

@@ -9,6 +9,7 @@ using Mommie.Runtime.Hosting.Durability;
 using Mommie.Runtime.Hosting.Loops;
 using Mommie.Runtime.Hosting.Observing;
 using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Nodes;
 
@@ -20,7 +21,7 @@ internal sealed partial class Node
     private static readonly TimeSpan DrainTime = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan LastSnapshotTime = TimeSpan.FromSeconds(20);
 
-    private readonly TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource ended = new(Tasks.Asynchronous);
     private bool isWithdrawn;
 
     /// <summary>Ends when the node has ended; fails where it had to stop.</summary>
@@ -126,7 +127,7 @@ internal sealed partial class Node
         Stop();
         try
         {
-            await (durable?.DrainAsync() ?? Task.CompletedTask).WaitAsync(DrainTime);
+            await (durable?.DrainAsync() ?? Task.CompletedTask).Within(DrainTime);
         }
         catch (Exception e)
         {
@@ -137,7 +138,7 @@ internal sealed partial class Node
 
         try
         {
-            await (durable?.CompactAsync() ?? Task.CompletedTask).WaitAsync(LastSnapshotTime);
+            await (durable?.CompactAsync() ?? Task.CompletedTask).Within(LastSnapshotTime);
         }
         catch (Exception e)
         {

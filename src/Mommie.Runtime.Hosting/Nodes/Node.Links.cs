@@ -8,6 +8,7 @@ using Mommie.Runtime.Hosting.Delivery.Stages;
 using Mommie.Runtime.Hosting.Durability;
 using Mommie.Runtime.Hosting.Loops;
 using Mommie.Runtime.Hosting.Observing;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Nodes;
 
@@ -16,7 +17,7 @@ namespace Mommie.Runtime.Hosting.Nodes;
 // The network's side: links come and go, and each frame is routed to the part that reads it.
 internal sealed partial class Node
 {
-    private readonly TaskCompletionSource connected = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource connected = new(Tasks.Asynchronous);
 
     /// <summary>Ends when everybody who has an address has been connected.</summary>
     public Task FirstConnected => connected.Task;

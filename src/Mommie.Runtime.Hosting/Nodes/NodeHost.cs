@@ -1,6 +1,7 @@
 using Mommie.Runtime.Hosting.Loops;
 using Mommie.Runtime.Hosting.Monitoring;
 using Mommie.Runtime.Hosting.Nodes;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime.Hosting;
@@ -162,9 +163,9 @@ public sealed class NodeHost : IAsyncDisposable
     private async Task StopAsync()
     {
         disposing.Cancel();
-        await loop.RunAsync(node.StopAsync).ConfigureAwait(false);
+        await loop.RunAsync(node.StopAsync).NoContext();
         loop.Stop();
-        await loop.Ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await loop.Ended.NoThrow();
         monitor.Dispose();
         node.Release();
     }

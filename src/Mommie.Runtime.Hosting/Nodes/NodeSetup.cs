@@ -10,6 +10,7 @@ using Mommie.Runtime.Hosting.Observing;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Nodes;
 
@@ -65,7 +66,7 @@ public sealed record NodeSetup
     public HostLimits Limits { get; init; } = new();
 
     /// <summary>The clock.</summary>
-    public TimeProvider Time { get; init; } = TimeProvider.System;
+    public TimeProvider Time { get; init; } = Clock.Provider;
 
     /// <summary>The log.</summary>
     public ILogger Logger { get; init; } = NullLogger.Instance;

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Modules.Tokens;
 
 namespace Mommie.Runtime.Hosting.Observing;
@@ -24,9 +25,9 @@ internal sealed class HostCounters : IDisposable
     )
     {
         this.notary = notary;
-        meter = new(
+        meter = new Meter(
             new MeterOptions(MeterName) { Tags = [new("mommie.principal", me.Name), new("mommie.epoch", epoch)] }
-        );
+        ).UnlessSimulated();
         meter.CreateObservableCounter(
             "mommie.statements.sent",
             () => Sent,

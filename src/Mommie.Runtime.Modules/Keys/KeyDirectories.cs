@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Runtime.Modules.Keys;
 
@@ -32,7 +33,7 @@ public static class KeyDirectories
         }
 
         var target = Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory));
-        var suffix = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4));
+        var suffix = Convert.ToHexStringLower(Entropy.Bytes(4));
         var beside = Directory.Exists(target) ? Path.Combine(target, StagingPrefix + suffix) : $"{target}.{suffix}";
         try
         {
@@ -165,7 +166,7 @@ public static class KeyDirectories
         var first = plan with { Revision = null };
         var named = first with
         {
-            Epoch = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16)),
+            Epoch = Convert.ToHexStringLower(Entropy.Bytes(16)),
             DeploymentHash = PlanText.HashOf(first),
         };
         var keys = KeySet.Create(named);

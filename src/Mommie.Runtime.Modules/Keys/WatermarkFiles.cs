@@ -1,6 +1,6 @@
-using System.Security.Cryptography;
 using System.Text;
 using Mommie.Runtime.Modules.Logs;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Runtime.Modules.Keys;
 
@@ -15,7 +15,7 @@ internal sealed class WatermarkFiles(string directory)
     private string EvidencePath => Path.Combine(directory, "rolled-back");
 
     /// <summary>The contents of a new key file.</summary>
-    public static string NewKey() => Convert.ToBase64String(RandomNumberGenerator.GetBytes(KeySize)) + "\n";
+    public static string NewKey() => Convert.ToBase64String(Entropy.Bytes(KeySize)) + "\n";
 
     /// <summary>Reads the key. A directory that has none gets one beside its log, since its secrets may be read-only.</summary>
     /// <exception cref="LogException">The key cannot be read or written.</exception>

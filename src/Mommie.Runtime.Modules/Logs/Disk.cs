@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Runtime.Modules.Logs;
 
@@ -22,6 +23,12 @@ internal static class Disk
     /// <summary>Makes the content of a file durable. Its name needs <see cref="SyncDirectory"/>.</summary>
     public static void Sync(SafeFileHandle file, string path)
     {
+        if (Simulated.Process is { } process)
+        {
+            process.Sync(file);
+            return;
+        }
+
         if (OperatingSystem.IsWindows())
         {
             RandomAccess.FlushToDisk(file);
@@ -34,8 +41,9 @@ internal static class Disk
     /// <summary>Makes the names in a directory durable. Windows has no such call.</summary>
     public static void SyncDirectory(string path)
     {
-        if (OperatingSystem.IsWindows())
+        if (OperatingSystem.IsWindows() || Simulated.IsRunning)
         {
+            Simulated.Process?.Sync(null);
             return;
         }
 
@@ -90,6 +98,7 @@ internal static class Disk
     {
         try
         {
+            Simulated.Process?.Writing(file, path, offset, bytes.Length);
             RandomAccess.Write(file, bytes, offset);
         }
         catch (ArgumentOutOfRangeException e)
@@ -126,7 +135,9 @@ internal static class Disk
             options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         }
 
-        return new(path, options);
+        var file = new FileStream(path, options);
+        Simulated.Process?.Own(file);
+        return file;
     }
 
     private static int Fsync(int descriptor)

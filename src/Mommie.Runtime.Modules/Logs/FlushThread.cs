@@ -1,3 +1,5 @@
+using Mommie.Runtime.Modules.Platform;
+
 namespace Mommie.Runtime.Modules.Logs;
 
 /// <summary>
@@ -13,7 +15,12 @@ internal sealed class FlushThread : IDisposable
     /// <summary>Does something on the thread.</summary>
     public Task Run(Action work)
     {
-        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        if (Simulated.Process is { } process)
+        {
+            return process.RunOnDisk(work);
+        }
+
+        var done = new TaskCompletionSource(Tasks.Asynchronous);
         lock (waiting)
         {
             waiting.Enqueue((work, done));

@@ -1,5 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Security.Cryptography;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Runtime.Modules.Logs;
 
@@ -73,7 +73,8 @@ public sealed partial class StatementLog : ICompactableLog
     }
 
     private static Task OnOwnThread(Action work) =>
-        Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        Simulated.Process?.RunOnDisk(work)
+        ?? Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
     private LogCursor WriteReplacement(LogHeader header, ReadOnlySpan<byte> snapshot, long size)
     {
@@ -86,7 +87,7 @@ public sealed partial class StatementLog : ICompactableLog
 
         try
         {
-            var marker = RandomNumberGenerator.GetBytes(LogHeader.MarkSize);
+            var marker = Entropy.Bytes(LogHeader.MarkSize);
             var next = LogCursor.Create(storage, header with { Mark = marker, HasSnapshot = true }).Append(snapshot);
             next.WriteMarker();
             next.Preallocate(size);

@@ -1,5 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Security.Cryptography;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Runtime.Modules.Logs;
 
@@ -61,7 +61,7 @@ public sealed partial class StatementLog : IStatementLog
             if (header is null)
             {
                 // A first start that was cut short may have left any bytes, but no more than a header.
-                var fresh = new LogHeader(owner, Guid.NewGuid(), RandomNumberGenerator.GetBytes(LogHeader.MarkSize));
+                var fresh = new LogHeader(owner, Entropy.NewGuid(), Entropy.Bytes(LogHeader.MarkSize));
                 if (!mayBegin || storage.Length > fresh.ToBytes().Length)
                 {
                     error = $"{storage.Name} has no beginning, and {owner.Principal} has run before: {LogDamage.Mend}";

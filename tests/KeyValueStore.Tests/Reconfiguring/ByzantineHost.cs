@@ -26,7 +26,7 @@ internal sealed class ByzantineHost : IDisposable
     public ByzantineHost(string directory, string name)
     {
         (this.name, first, keys) = (name, Chain.Load(directory)!.First, MemberKeys.Load(directory)!);
-        door = new(new(), socket => Task.Run(() => ServeAsync(socket)), () => true);
+        door = new(new(), socket => Task.Run(() => ServeAsync((Socket)socket)), () => true);
         door.Open(first.Configuration.Find(name)!.Address);
     }
 

@@ -1,3 +1,5 @@
+using Mommie.Runtime.Modules.Platform;
+
 namespace Mommie.Replication.Hosting;
 
 /// <summary>
@@ -14,6 +16,11 @@ internal static class HeapGovernor
     /// <summary>Asks for a background collection if enough has been allocated since the last.</summary>
     public static void Check()
     {
+        if (Simulated.IsRunning)
+        {
+            return;
+        }
+
         var slack = Math.Max(MinSlackBytes, GC.GetTotalMemory(forceFullCollection: false) / HeapBytesPerSlackByte);
         if (GC.GetTotalAllocatedBytes() is var allocated && allocated - Volatile.Read(ref collectedAt) > slack)
         {

@@ -1,10 +1,10 @@
-using System.Diagnostics;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Handovers;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
 using Mommie.Runtime.Hosting.Chunks;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Hosting;
@@ -44,13 +44,11 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
             && unvisited.Count > 0
         )
         {
-            foreach (
-                var chunk in await FetchAsync(Missing(staged), arrival.Predecessor, cancellation).ConfigureAwait(false)
-            )
+            foreach (var chunk in await FetchAsync(Missing(staged), arrival.Predecessor, cancellation).NoContext())
             {
                 if (opBytes > 0 && opBytes + chunk.Page.Bytes.Length > OpBytes)
                 {
-                    await FlushAsync(isLast: false, cancellation).ConfigureAwait(false);
+                    await FlushAsync(isLast: false, cancellation).NoContext();
                 }
 
                 op.Add(chunk);
@@ -59,7 +57,7 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
             }
         }
 
-        await FlushAsync(isLast: true, cancellation).ConfigureAwait(false);
+        await FlushAsync(isLast: true, cancellation).NoContext();
     }
 
     public void Dispose() => source?.Dispose();
@@ -128,15 +126,12 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
             .ToList();
         for (var attempts = 0; remote.Count > 0; )
         {
-            using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-            deadline.CancelAfter(FetchTime * (1 + (attempts / sources.Count)));
+            using var deadline = new Deadline(FetchTime * (1 + (attempts / sources.Count)), cancellation);
             try
             {
                 asked = source is null ? sources[attempts++ % sources.Count] : asked;
-                source ??= await ConnectAsync(old, asked!, deadline.Token).ConfigureAwait(false);
-                var answer = await source
-                    .AskAsync(Request.Chunks, TreeId.WriteAll(remote), deadline.Token)
-                    .ConfigureAwait(false);
+                source ??= await ConnectAsync(old, asked!, deadline.Token).NoContext();
+                var answer = await source.AskAsync(Request.Chunks, TreeId.WriteAll(remote), deadline.Token).NoContext();
                 return [.. chunks, .. Verified(answer, remote)];
             }
             catch (Exception e)
@@ -153,9 +148,7 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
 
     private async Task<HostConnection> ConnectAsync(Epoch old, Member member, CancellationToken cancellation)
     {
-        var connection = await HostConnection
-            .OpenAsync(host.AddressOf(old, member), old.Tag, cancellation)
-            .ConfigureAwait(false);
+        var connection = await HostConnection.OpenAsync(host.AddressOf(old, member), old.Tag, cancellation).NoContext();
         try
         {
             var signature =
@@ -163,7 +156,7 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
                     ? replica.Keys!.Signing.Sign(Purpose.Hello, MemberKeys.HelloText(old, member.Name))
                     : throw new InvalidDataException($"{member.Name} has another key");
             var hello = ServiceJson.Write(new Hello(host.Name, IsMember: true, [signature]));
-            await connection.AskAsync(Request.Hello, hello, cancellation).ConfigureAwait(false);
+            await connection.AskAsync(Request.Hello, hello, cancellation).NoContext();
             return connection;
         }
         catch
@@ -188,18 +181,16 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
         var batch = new CallBatch(CallBatch.NewNonce(), default, calls).Encode();
         op.Clear();
         opBytes = 0;
-        var start = Stopwatch.GetTimestamp();
+        var start = Clock.Timestamp;
         await replica
             .Lanes!.SubmitAsync(new([.. batch.Pages, .. branches.Concat(leaves).Select(chunk => chunk.Page)]))
             .WaitAsync(cancellation)
-            .ConfigureAwait(false);
+            .NoContext();
         if (!isLast && offer.Fact.Kind == FactKind.Pinned)
         {
-            await Task.Delay(
-                    TimeSpan.FromTicks(Math.Min(Stopwatch.GetElapsedTime(start).Ticks, LongestRest.Ticks)),
-                    cancellation
-                )
-                .ConfigureAwait(false);
+            await Clock
+                .DelayAsync(TimeSpan.FromTicks(Math.Min(Clock.Since(start).Ticks, LongestRest.Ticks)), cancellation)
+                .NoContext();
         }
     }
 }

@@ -5,6 +5,7 @@ using Mommie.Replication.Handovers;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
 using Mommie.Replication.Sessions;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Hosting;
 
@@ -51,7 +52,7 @@ internal sealed class Mover : IDisposable
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
                 ReplicationLog.HandoverFailed(logger, host.Name, e.Message);
-                await Signal.PauseAsync(IdlePeriod, stop).ConfigureAwait(false);
+                await Signal.PauseAsync(IdlePeriod, stop).NoContext();
             }
 
             var isBusy = host.Replicas.Any(r =>
@@ -60,7 +61,7 @@ internal sealed class Mover : IDisposable
             await Signal.WaitAsync(woken, isBusy ? BusyPeriod : IdlePeriod, stop);
         }
 
-        await Task.WhenAll(jobs.Values).ConfigureAwait(false);
+        await Task.WhenAll(jobs.Values).NoContext();
     }
 
     public void Dispose() => peers.Dispose();
@@ -201,7 +202,7 @@ internal sealed class Mover : IDisposable
 
     private void Import(EpochReplica replica, Epoch own, Arrival arrival, Certificate offer)
     {
-        var (step, now) = (offer.Fact.Step, Environment.TickCount64);
+        var (step, now) = (offer.Fact.Step, Clock.Milliseconds);
         var bytes = arrival.Step == step ? arrival.Bytes : 0;
         if ((headway.Epoch, headway.Step) != (own.Id, step) || bytes >= headway.Bytes + HeadwayBytes)
         {
@@ -225,7 +226,7 @@ internal sealed class Mover : IDisposable
                 {
                     using var importer = new Importer(host, replica, offer, isReversed: rank % 2 == 1);
                     using var ended = CancellationTokenSource.CreateLinkedTokenSource(stop, replica.Stopping);
-                    await importer.RunAsync(ended.Token).ConfigureAwait(false);
+                    await importer.RunAsync(ended.Token).NoContext();
                 }
             );
         }
@@ -265,8 +266,8 @@ internal sealed class Mover : IDisposable
 
     private async Task TellAsync(string address, Introduction introduction)
     {
-        using var connection = await HostConnection.OpenAsync(address, FrontDoor.Standby, stop).ConfigureAwait(false);
-        await connection.AskAsync(Request.Introduce, ServiceJson.Write(introduction), stop).ConfigureAwait(false);
+        using var connection = await HostConnection.OpenAsync(address, FrontDoor.Standby, stop).NoContext();
+        await connection.AskAsync(Request.Introduce, ServiceJson.Write(introduction), stop).NoContext();
     }
 
     // Starts a job unless it is running or has just ended: its effect may take a moment to reach this host's replica.
@@ -274,14 +275,14 @@ internal sealed class Mover : IDisposable
     {
         if (!jobs.ContainsKey(key))
         {
-            jobs[key] = Task.Run(RunAsync, CancellationToken.None);
+            jobs[key] = Tasks.Run(RunAsync);
         }
 
         async Task RunAsync()
         {
             try
             {
-                await job().ConfigureAwait(false);
+                await job().NoContext();
             }
             catch (Exception e) when (FrameStream.IsLoss(e) || e is Runtime.Nodes.NodeStoppedException)
             {
@@ -292,7 +293,7 @@ internal sealed class Mover : IDisposable
                 ReplicationLog.HandoverFailed(logger, host.Name, e.Message);
             }
 
-            await Signal.PauseAsync(RepeatPause, stop).ConfigureAwait(false);
+            await Signal.PauseAsync(RepeatPause, stop).NoContext();
         }
     }
 }

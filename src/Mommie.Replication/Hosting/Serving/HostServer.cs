@@ -1,8 +1,7 @@
-using System.Net.Security;
-using System.Net.Sockets;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Network;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Hosting;
 
@@ -18,14 +17,18 @@ internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposa
     private const int MaxStrangerRequests = 2;
 
     private readonly CancellationTokenSource closing = new();
-    private readonly LinkedList<Socket> strangers = [];
+    private readonly LinkedList<IDisposable> strangers = [];
 
     /// <summary>Called once the host has its port.</summary>
-    public void Open() => LocalHosts.Add(host.Address, Connect, closing.Token);
-
-    public void Accept(Socket socket)
+    public void Open()
     {
-        LinkedListNode<Socket> place;
+        LocalHosts.Add(host.Address, Connect, closing.Token);
+        Simulated.Process?.Own(this);
+    }
+
+    public void Accept(IDisposable connection)
+    {
+        LinkedListNode<IDisposable> place;
         lock (strangers)
         {
             if (strangers.Count >= MaxStrangers)
@@ -34,10 +37,10 @@ internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposa
                 strangers.RemoveFirst();
             }
 
-            place = strangers.AddLast(socket);
+            place = strangers.AddLast(connection);
         }
 
-        _ = Task.Run(() => ServeAsync(place));
+        _ = Tasks.Run(() => ServeAsync(place));
     }
 
     public void Dispose() => closing.Cancel();
@@ -51,7 +54,7 @@ internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposa
             )
             : null;
 
-    private void Leave(LinkedListNode<Socket> place)
+    private void Leave(LinkedListNode<IDisposable> place)
     {
         lock (strangers)
         {
@@ -59,14 +62,12 @@ internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposa
         }
     }
 
-    private async Task ServeAsync(LinkedListNode<Socket> place)
+    private async Task ServeAsync(LinkedListNode<IDisposable> place)
     {
-        using var socket = place.Value;
+        using var connection = place.Value;
         try
         {
-            FrameStream.Configure(socket);
-            using var stream = new SslStream(new NetworkStream(socket));
-            var replica = await HandshakeAsync(stream).ConfigureAwait(false);
+            var (stream, replica) = await HandshakeAsync(FrameStream.StreamOf(connection)).NoContext();
             using var ended = CancellationTokenSource.CreateLinkedTokenSource(
                 closing.Token,
                 replica?.Stopping ?? default
@@ -74,11 +75,11 @@ internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposa
             using var frames = new FrameStream(stream);
             try
             {
-                await ReadAsync(frames, new(host, replica, () => Leave(place)), ended.Token).ConfigureAwait(false);
+                await ReadAsync(frames, new(host, replica, () => Leave(place)), ended.Token).NoContext();
             }
             finally
             {
-                await ended.CancelAsync().ConfigureAwait(false);
+                await Tasks.CancelAsync(ended).NoContext();
             }
         }
         catch (Exception e) when (FrameStream.IsLoss(e))
@@ -91,30 +92,17 @@ internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposa
         }
     }
 
-    private async Task<EpochReplica?> HandshakeAsync(SslStream stream)
+    private async Task<(Stream, EpochReplica?)> HandshakeAsync(Stream stream)
     {
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(closing.Token);
-        deadline.CancelAfter(limits.HandshakeTime);
+        using var deadline = new Deadline(limits.HandshakeTime, closing.Token);
         EpochReplica? replica = null;
-        await stream
-            .AuthenticateAsServerAsync(
-                (_, hello, _, _) =>
-                {
-                    replica = host.Replicas.FirstOrDefault(r => r.Epoch?.Tag == hello.ServerName);
-                    var keys = replica?.Keys ?? host.StandbyKeys();
-                    return new(
-                        new SslServerAuthenticationOptions
-                        {
-                            ServerCertificateContext = keys.Server,
-                            AllowTlsResume = false,
-                        }
-                    );
-                },
-                null,
-                deadline.Token
-            )
-            .ConfigureAwait(false);
-        return replica;
+        MemberKeys Select(string serverName)
+        {
+            replica = host.Replicas.FirstOrDefault(r => r.Epoch?.Tag == serverName);
+            return replica?.Keys ?? host.StandbyKeys();
+        }
+
+        return (await Tls.Current.AcceptAsync(stream, Select, deadline.Token).NoContext(), replica);
     }
 
     private static async Task ReadAsync(FrameStream frames, HostSession session, CancellationToken ended)
@@ -122,14 +110,12 @@ internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposa
         var open = new List<Task>();
         while (true)
         {
-            var frame = await frames
-                .ReadAsync(() => session.RequestBytes ?? StrangerBytes, ended)
-                .ConfigureAwait(false);
+            var frame = await frames.ReadAsync(() => session.RequestBytes ?? StrangerBytes, ended).NoContext();
             open.RemoveAll(task => task.IsCompleted);
             open.Add(AnswerAsync(frames, session, frame, ended));
             if (open.Count >= (session.RequestBytes is null ? MaxStrangerRequests : MaxOpenRequests))
             {
-                await Task.WhenAny(open).WaitAsync(ended).ConfigureAwait(false);
+                await Task.WhenAny(open).WaitAsync(ended).NoContext();
             }
         }
     }
@@ -138,8 +124,8 @@ internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposa
     {
         try
         {
-            var answer = await session.AnswerAsync((Request)frame.Code, frame.Payload, ended).ConfigureAwait(false);
-            await frames.WriteAsync(frame.Id, (byte)answer.Status, answer.Payload, ended).ConfigureAwait(false);
+            var answer = await session.AnswerAsync((Request)frame.Code, frame.Payload, ended).NoContext();
+            await frames.WriteAsync(frame.Id, (byte)answer.Status, answer.Payload, ended).NoContext();
         }
         catch (Exception e) when (FrameStream.IsLoss(e))
         {

@@ -7,6 +7,7 @@ using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
 using Mommie.Replication.Sessions;
 using Mommie.Runtime.Hosting.Chunks;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Wire;
 
@@ -44,10 +45,8 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
     public static async Task WarmUpAsync(ReplicaHost host, EpochReplica replica)
     {
         var session = new HostSession(host, replica, () => { }) { isCaller = true };
-        await session.AnswerAsync(Request.Submit, new byte[sizeof(long)], replica.Stopping).ConfigureAwait(false);
-        await session
-            .AnswerAsync(Request.Query, new byte[CallBatch.HeaderBytes], replica.Stopping)
-            .ConfigureAwait(false);
+        await session.AnswerAsync(Request.Submit, new byte[sizeof(long)], replica.Stopping).NoContext();
+        await session.AnswerAsync(Request.Query, new byte[CallBatch.HeaderBytes], replica.Stopping).NoContext();
     }
 
     public async Task<Answer> AnswerAsync(Request request, byte[] payload, CancellationToken ended)
@@ -56,24 +55,23 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
         {
             return request switch
             {
-                Request.Hello => await GreetAsync(ServiceJson.Read<Hello>(payload), ended).ConfigureAwait(false),
-                Request.Submit when isCaller => await SubmitAsync(payload, ended).ConfigureAwait(false),
-                Request.Query when isCaller => await QueryAsync(payload, ended).ConfigureAwait(false),
+                Request.Hello => await GreetAsync(ServiceJson.Read<Hello>(payload), ended).NoContext(),
+                Request.Submit when isCaller => await SubmitAsync(payload, ended).NoContext(),
+                Request.Query when isCaller => await QueryAsync(payload, ended).NoContext(),
                 Request.Vouch when isCaller && payload.Length == SHA256.HashSizeInBytes => await VouchAsync(
                         payload,
                         ended
                     )
-                    .ConfigureAwait(false),
+                    .NoContext(),
                 Request.Chunks when successor is not null && successor == Record?.Departure?.Proposal.Epoch.Id =>
                     Chunks(payload),
-                Request.Watch => await WatchAsync(payload, ended).ConfigureAwait(false),
+                Request.Watch => await WatchAsync(payload, ended).NoContext(),
                 Request.Chain => Answer.Ok(
                     ServiceJson.Write(
                         new Introduction(host.Chain?.After((int)new ByteCursor(payload).ReadInt64()) ?? [])
                     )
                 ),
-                Request.Introduce => await host.IntroduceAsync(ServiceJson.Read<Introduction>(payload))
-                    .ConfigureAwait(false),
+                Request.Introduce => await host.IntroduceAsync(ServiceJson.Read<Introduction>(payload)).NoContext(),
                 Request.Card => Answer.Ok(ServiceJson.Write(host.MakeCard(ServiceJson.Read<Signed>(payload)))),
                 Request.Blueprint when replica?.Proposal is { } proposal => Answer.Ok(proposal.Blueprint),
                 Request.Enlist => Answer.Ok(ServiceJson.Write(host.Enlist(ServiceJson.Read<EnlistRequest>(payload)))),
@@ -90,9 +88,7 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
     // A caller is held rather than refused during the pause, so that it goes on the moment that the pause ends.
     private async Task<Answer?> DeferAsync(CancellationToken ended)
     {
-        await host
-            .Changed.UntilAsync(() => HasMoved || Record?.Phase == Phase.Serving, HoldTime, ended)
-            .ConfigureAwait(false);
+        await host.Changed.UntilAsync(() => HasMoved || Record?.Phase == Phase.Serving, HoldTime, ended).NoContext();
         return HasMoved ? Moved
             : Record?.Phase == Phase.Serving ? null
             : Retry;
@@ -100,7 +96,7 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
 
     private async Task<Answer> GreetAsync(Hello hello, CancellationToken ended)
     {
-        if (!hello.IsMember && await DeferAsync(ended).ConfigureAwait(false) is { } deferral)
+        if (!hello.IsMember && await DeferAsync(ended).NoContext() is { } deferral)
         {
             return deferral;
         }
@@ -133,42 +129,39 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
 
     private async Task<Answer> SubmitAsync(byte[] envelope, CancellationToken ended)
     {
-        if (await DeferAsync(ended).ConfigureAwait(false) is { } deferral)
+        if (await DeferAsync(ended).NoContext() is { } deferral)
         {
             return deferral;
         }
 
         var kind = Envelope.NamesKey(envelope, attested) ? CallKind.Attested : CallKind.Session;
-        var answer = await replica!.SubmitAsync(kind, envelope, ended).ConfigureAwait(false);
+        var answer = await replica!.SubmitAsync(kind, envelope, ended).NoContext();
         if (answer.Status is not (AnswerStatus.Retry or AnswerStatus.Moved))
         {
             return answer;
         }
 
         // A lane can learn of a freeze before its host's replica does.
-        await host
-            .Changed.UntilAsync(() => HasMoved || Record?.Phase != Phase.Serving, CatchUpTime, ended)
-            .ConfigureAwait(false);
-        return await DeferAsync(ended).ConfigureAwait(false) ?? Retry;
+        await host.Changed.UntilAsync(() => HasMoved || Record?.Phase != Phase.Serving, CatchUpTime, ended).NoContext();
+        return await DeferAsync(ended).NoContext() ?? Retry;
     }
 
     private async Task<Answer> QueryAsync(byte[] batch, CancellationToken ended) =>
         CallBatch.Decode([new(batch)]) is not { } queries
             ? Denied
-            : await DeferAsync(ended).ConfigureAwait(false)
-                ?? await replica!.QueryAsync(queries.Calls, ended).ConfigureAwait(false);
+            : await DeferAsync(ended).NoContext() ?? await replica!.QueryAsync(queries.Calls, ended).NoContext();
 
     private async Task<Answer> VouchAsync(byte[] digest, CancellationToken ended)
     {
         var answer = replica!.View.Answers.WaitAsync(digest);
         await Signal.WaitAsync(answer, HostConnection.AnswerTime, ended);
-        return answer.IsCompletedSuccessfully ? Answer.Ok(await answer.ConfigureAwait(false)) : Retry;
+        return answer.IsCompletedSuccessfully ? Answer.Ok(await answer.NoContext()) : Retry;
     }
 
     private async Task<Answer> WatchAsync(byte[] known, CancellationToken ended)
     {
         bool IsNew() => !SHA256.HashData(host.Status).AsSpan().SequenceEqual(known);
-        await host.Changed.UntilAsync(IsNew, HostConnection.AnswerTime, ended).ConfigureAwait(false);
+        await host.Changed.UntilAsync(IsNew, HostConnection.AnswerTime, ended).NoContext();
         return Answer.Ok(host.Status);
     }
 

@@ -1,6 +1,7 @@
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Hosting;
 
@@ -28,7 +29,7 @@ internal sealed class LocalConnection(HostSession session, string pin, Cancellat
             ? throw new InvalidDataException(
                 $"a message takes {payload.Length} bytes, and the limit is {session.RequestBytes}"
             )
-            : await session.AnswerAsync(request, payload.ToArray(), token).ConfigureAwait(false);
+            : await session.AnswerAsync(request, payload.ToArray(), token).NoContext();
     }
 
     public override void Dispose()

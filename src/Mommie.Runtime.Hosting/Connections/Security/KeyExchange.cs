@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Mommie.Runtime.Modules.Platform;
 using NSec.Cryptography;
 
 namespace Mommie.Runtime.Hosting.Connections.Security;
@@ -12,7 +13,11 @@ internal sealed class KeyExchange : IDisposable
     /// <summary>The length of a public key.</summary>
     public const int ShareSize = 32;
 
-    private readonly Key key = Key.Create(KeyAgreementAlgorithm.X25519);
+    private readonly Key key = Key.Import(
+        KeyAgreementAlgorithm.X25519,
+        Entropy.Bytes(ShareSize),
+        KeyBlobFormat.RawPrivateKey
+    );
 
     /// <summary>The public key of this end.</summary>
     public byte[] Share => key.PublicKey.Export(KeyBlobFormat.RawPublicKey);

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
+using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Runtime.Hosting.Durability;
 
@@ -175,7 +176,7 @@ internal sealed class RollbackGuard
 
     private long BeginRun()
     {
-        var run = (runCount << 32) | BitConverter.ToUInt32(RandomNumberGenerator.GetBytes(sizeof(uint)));
+        var run = (runCount << 32) | BitConverter.ToUInt32(Entropy.Bytes(sizeof(uint)));
         hasBegunRun = true;
         RecoverRun(run);
         return run;

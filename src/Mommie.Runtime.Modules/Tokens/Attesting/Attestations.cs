@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Modules.Tokens.Texts;
 using Mommie.Runtime.Nodes;
 
@@ -50,7 +51,7 @@ public sealed class Attestations
             );
 
     /// <summary>Issues this node's tickets. A host replaces it with one that survives a restart.</summary>
-    internal TicketKey TicketKey { get; set; } = new(RandomNumberGenerator.GetBytes(32));
+    internal TicketKey TicketKey { get; set; } = new(Entropy.Bytes(32));
 
     /// <summary>
     /// Whether the messages that are recalled were all accepted. Earlier releases also logged those that they attested and then

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Mommie.Runtime.Modules.Plans;
+using Mommie.Runtime.Modules.Platform;
 using NSec.Cryptography;
 
 namespace Mommie.Runtime.Modules.Tokens.Mechanisms;
@@ -96,7 +97,7 @@ internal sealed record Mechanism(
         return new(name, keys, size, () => Random(length), k => new HmacKey(hash, Secret(k, length)));
     }
 
-    private static KeyMaterial Random(int length) => new(RandomNumberGenerator.GetBytes(length), null);
+    private static KeyMaterial Random(int length) => new(Entropy.Bytes(length), null);
 
     private static byte[] Secret(KeyMaterial key, int length) =>
         key.Secret is { } secret && secret.Length == length
@@ -157,8 +158,10 @@ internal sealed record Mechanism(
 
     private static KeyMaterial NewEd25519()
     {
-        using var key = Key.Create(
+        using var key = Key.Import(
             SignatureAlgorithm.Ed25519,
+            Entropy.Bytes(SignatureAlgorithm.Ed25519.PrivateKeySize),
+            KeyBlobFormat.RawPrivateKey,
             new KeyCreationParameters { ExportPolicy = KeyExportPolicies.AllowPlaintextExport }
         );
         return new(key.Export(KeyBlobFormat.PkixPrivateKey), key.PublicKey!.Export(KeyBlobFormat.PkixPublicKey));

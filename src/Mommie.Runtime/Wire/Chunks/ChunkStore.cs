@@ -9,10 +9,11 @@ namespace Mommie.Runtime.Wire.Chunks;
 /// </summary>
 /// <param name="types">The TYPEs that the deployment chunks.</param>
 /// <param name="isSimulated">Chunks short values too, since a simulation has no others, and forgets nothing.</param>
-internal sealed class ChunkStore(IReadOnlyCollection<string> types, bool isSimulated = false)
+/// <param name="keepsAll">Only forgets nothing, so that the garbage collector cannot influence a run.</param>
+internal sealed class ChunkStore(IReadOnlyCollection<string> types, bool isSimulated = false, bool keepsAll = false)
 {
-    private readonly WeakIndex<IChunk> chunks = new(isSimulated);
-    private readonly WeakIndex<Content> contents = new(isSimulated);
+    private readonly WeakIndex<IChunk> chunks = new(isSimulated || keepsAll);
+    private readonly WeakIndex<Content> contents = new(isSimulated || keepsAll);
     private readonly Dictionary<int, Scanner> scanners = [];
     private readonly HashSet<string> unbound = [.. types];
 
