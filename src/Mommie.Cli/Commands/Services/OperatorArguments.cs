@@ -52,10 +52,25 @@ internal sealed class OperatorArguments(bool isRequired = true)
         session.Run(
             parse,
             renderer =>
-                RunAsync(renderer, parse.GetValue(Keys)!, validate, work, session.Terminal.Interrupted)
-                    .GetAwaiter()
-                    .GetResult()
+                Checked(
+                    RunAsync(renderer, parse.GetValue(Keys)!, validate, work, session.Terminal.Interrupted)
+                        .GetAwaiter()
+                        .GetResult
+                )
         );
+
+    /// <summary>Reports a refusal of the library as an input error.</summary>
+    internal static T Checked<T>(Func<T> work)
+    {
+        try
+        {
+            return work();
+        }
+        catch (ChangeRefusedException e)
+        {
+            throw new InputException(e.Code, e.Place, e.Message, e.Fix);
+        }
+    }
 
     private static async Task<ExitCode> RunAsync(
         IRenderer renderer,

@@ -1,11 +1,10 @@
 using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Network;
-using Mommie.Replication.Operating;
 using Mommie.Runtime.Modules.Plans;
-using Mommie.Tooling.Input;
+using Mommie.Runtime.Nodes;
 
-namespace Mommie.Cli.Commands;
+namespace Mommie.Replication.Operating;
 
 /// <summary>Applies <c>--add</c>, <c>--replace</c> and <c>--remove</c> to the current epoch. Repeating one changes nothing more.</summary>
 /// <param name="root">The key directory.</param>
@@ -19,16 +18,16 @@ internal sealed class MembershipChange(string root, Chain chain, List<Candidate>
     // Directories are made only after the proof, so that a refused command leaves none behind.
     private readonly List<Action> deferred = [];
 
-    internal IReadOnlyList<Candidate> Members => members;
+    public IReadOnlyList<Candidate> Members => members;
 
-    internal List<string> Notes { get; } = [];
+    public List<string> Notes { get; } = [];
 
     private IEnumerable<Configuration> Configurations =>
         chain.Links.Select(link => link.Epoch).Prepend(chain.First).Select(epoch => epoch.Configuration);
 
     private string Operator => chain.Head.Configuration.Operator.Name;
 
-    internal void Remove(string name)
+    public void Remove(string name)
     {
         if (name == Operator)
             throw Refused($"{name} is the operator", "Give it a new key with --rotate-keys instead.");
@@ -44,7 +43,7 @@ internal sealed class MembershipChange(string root, Chain chain, List<Candidate>
     }
 
     /// <summary>Takes a card's file, or NAME or NAME=HOST:PORT for a directory on this machine.</summary>
-    internal void Add(string word, bool replaces)
+    public void Add(string word, bool replaces)
     {
         if (File.Exists(word))
         {
@@ -54,13 +53,13 @@ internal sealed class MembershipChange(string root, Chain chain, List<Candidate>
 
         var (name, given) = word.Split('=', 2) is [var left, var right] ? (left, right) : (word, null);
         if (name.IndexOfAny(['.', '/', '\\']) >= 0)
-            throw new InputException(
+            throw new ChangeRefusedException(
                 "MOM8002",
                 word,
                 "there is no such file",
                 "Name the card.json that `mommie card` wrote."
             );
-        CardCommand.Check(name, given);
+        Cards.Check(name, given);
         var old = members.Find(member => member.Name == name);
         var address = given is null ? (replaces ? old?.Address : null) : NodeAddress.Parse(given)!.ToString();
         if (CallerDirectory.All(root) is [{ Location: var only }] && only == root)
@@ -82,11 +81,11 @@ internal sealed class MembershipChange(string root, Chain chain, List<Candidate>
         }
 
         Admit(new(name, null, address, null), replaces);
-        deferred.Add(() => Admit(CardCommand.Join(root, name, address, chain), replaces: true, isNew: true));
+        deferred.Add(() => Admit(Cards.Join(root, name, address, chain), replaces: true, isNew: true));
     }
 
     /// <summary>Gives a new key to every credential in the key directory. Hosts renew their own.</summary>
-    internal void RotateCredentials() =>
+    public void RotateCredentials() =>
         deferred.Add(() =>
         {
             var valid = callers
@@ -106,14 +105,14 @@ internal sealed class MembershipChange(string root, Chain chain, List<Candidate>
         });
 
     /// <summary>Makes the local directories and keys, and returns the credentials that change.</summary>
-    internal IReadOnlyList<Caller> Prepare()
+    public IReadOnlyList<Caller> Prepare()
     {
         deferred.ForEach(action => action());
         return changed;
     }
 
     /// <summary>After the handover: brings the local callers' directories up to date, and erases their old keys.</summary>
-    internal void Complete(Chain longer)
+    public void Complete(Chain longer)
     {
         foreach (var caller in CallerDirectory.All(root).Where(caller => !caller.IsHost))
         {
@@ -122,21 +121,21 @@ internal sealed class MembershipChange(string root, Chain chain, List<Candidate>
         }
     }
 
-    private static InputException Refused(string reason, string? fix) => new("MOM8001", "", reason, fix);
+    private static ChangeRefusedException Refused(string reason, string? fix) => new("MOM8001", "", reason, fix);
 
     private static IdentityCard ReadCard(string path)
     {
         try
         {
             var card = ServiceJson.Load<IdentityCard>(path)!;
-            CardCommand.Check(card.Name, card.Address);
+            Cards.Check(card.Name, card.Address);
             return card is { CallerKey.Length: 32 } && card.Address is null == card.TlsPin is null
                 ? card
-                : throw new Runtime.Nodes.SettingException($"{path} lacks a key");
+                : throw new SettingException($"{path} lacks a key");
         }
-        catch (Runtime.Nodes.SettingException e)
+        catch (SettingException e)
         {
-            throw new InputException("MOM8002", "", e.Message, "Name the card.json that `mommie card` wrote.");
+            throw new ChangeRefusedException("MOM8002", "", e.Message, "Name the card.json that `mommie card` wrote.");
         }
     }
 
