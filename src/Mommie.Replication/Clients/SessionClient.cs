@@ -22,7 +22,7 @@ internal sealed class SessionClient : IDisposable
     private const long FreshMilliseconds = 5000;
 
     // A service's clock that lags by more is advanced before a session uses it.
-    private const long MaxLagMilliseconds = SessionTable.IdleMilliseconds / 2;
+    private static long MaxLagMilliseconds => SessionTable.IdleMilliseconds / 2;
 
     private static readonly TimeSpan LanePause = TimeSpan.FromMilliseconds(20);
 

@@ -22,7 +22,16 @@ public static class ServiceKeys
     /// HOST:PORT of each replica, or only of the first, which the others follow on consecutive ports; 127.0.0.1:7101 by default.
     /// </param>
     /// <exception cref="SettingException">An address is invalid, or the directory is in use or cannot be written.</exception>
-    public static void Create(string directory, ReplicationProtocol protocol, params IReadOnlyList<string> addresses)
+    public static void Create(string directory, ReplicationProtocol protocol, params IReadOnlyList<string> addresses) =>
+        Create(directory, protocol, addresses, CodecContext.LatestFormat);
+
+    /// <summary>The same in any service format.</summary>
+    internal static void Create(
+        string directory,
+        ReplicationProtocol protocol,
+        IReadOnlyList<string> addresses,
+        int format
+    )
     {
         var plan = ServiceProtocol.Of(protocol).DefaultPlan();
         var replicas = ServiceProtocol.Replicas(plan);
@@ -30,17 +39,7 @@ public static class ServiceKeys
             .Zip(Expand(addresses.Count > 0 ? addresses : [DefaultAddress], replicas.Count))
             .ToDictionary();
         var principals = plan.Principals.Select(p => p with { Address = assigned.GetValueOrDefault(p.Name) });
-        if (
-            Dealer.Create(
-                plan with
-                {
-                    Principals = [.. principals],
-                    ServiceFormat = CodecContext.LatestFormat,
-                },
-                directory
-            ) is
-            { } problem
-        )
+        if (Dealer.Create(plan with { Principals = [.. principals], ServiceFormat = format }, directory) is { } problem)
         {
             throw new SettingException(problem);
         }

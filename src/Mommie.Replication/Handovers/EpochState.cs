@@ -1,6 +1,7 @@
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Hosting.Chunks;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Handovers;
@@ -22,10 +23,12 @@ internal interface IPortableState
 /// </summary>
 internal sealed class EpochState(EpochRecord initial)
 {
-    // These are part of the format: replicas must decide alike.
-    public const long FreezeBytes = 3 << 19;
-    public const int MaxRounds = 12;
+    // These three are part of the format: replicas must decide alike.
     public const int MaxThaws = 3;
+
+    public static long FreezeBytes => Simulated.Limit("freeze", 3 << 19, 256);
+
+    public static int MaxRounds => (int)Simulated.Limit("rounds", 12, 2);
 
     private (EpochRecord Record, Page Page)? encoded;
 

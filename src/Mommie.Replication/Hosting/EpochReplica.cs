@@ -19,7 +19,6 @@ internal sealed class EpochReplica : IAsyncDisposable
     private const long TickMilliseconds = 1000;
     private const int FirstThrottledRound = 3;
 
-    private static readonly TimeSpan FreezeTime = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan CopyTime = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan ThrottleTime = TimeSpan.FromSeconds(5);
 
@@ -82,6 +81,8 @@ internal sealed class EpochReplica : IAsyncDisposable
             throw;
         }
     }
+
+    private static TimeSpan FreezeTime => TimeSpan.FromMilliseconds(Simulated.Limit("thaw", 2000, 15));
 
     public EpochSlot Slot { get; }
 

@@ -27,7 +27,9 @@ internal sealed class Signal
         for (var (start, pulse) = (Clock.Timestamp, Next); !condition(); pulse = Next)
         {
             var left = timeout - Clock.Since(start);
-            if (left <= TimeSpan.Zero || cancellation.IsCancellationRequested)
+
+            // A timer counts whole milliseconds, so waiting for less would spin.
+            if (left.TotalMilliseconds < 1 || cancellation.IsCancellationRequested)
             {
                 return false;
             }

@@ -4,6 +4,7 @@ using System.Text;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Messages;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Sessions;
@@ -15,11 +16,13 @@ namespace Mommie.Replication.Sessions;
 internal sealed class SessionTable
 {
     // These are part of the format: replicas must evict alike.
-    public const int MaxSessions = 4096;
-    public const long MaxAnswerBytes = 32 << 20;
-    public const long IdleMilliseconds = 10 * 60 * 1000;
+    public static int MaxSessions => (int)Simulated.Limit("sessions", 4096, 2);
 
-    private const int SmallAnswerBytes = (int)(MaxAnswerBytes / MaxSessions / 2);
+    public static long MaxAnswerBytes => Simulated.Limit("answers", 32 << 20, 4 << 10);
+
+    public static long IdleMilliseconds => Simulated.Limit("idleness", 10 * 60 * 1000, 6000);
+
+    private static int SmallAnswerBytes => (int)(MaxAnswerBytes / MaxSessions / 2);
 
     private readonly Dictionary<(string Caller, Guid Id), LinkedListNode<Session>> sessions = [];
     private readonly LinkedList<Session> byAge = [];
@@ -137,7 +140,7 @@ internal sealed class SessionTable
 
         for (var node = byAge.First; node is not null && answerBytes > MaxAnswerBytes; node = node.Next)
         {
-            if (node.Value is { Receipt.Length: > SmallAnswerBytes } large)
+            if (node.Value is var large && large.Receipt.Length > SmallAnswerBytes)
             {
                 answerBytes -= large.Receipt.Length;
                 node.Value = new(large.Caller, large.Id, large.Sequence, large.LastUse, large.Time, default);

@@ -1,5 +1,6 @@
 using Mommie.Replication.Codecs;
 using Mommie.Replication.State;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication;
@@ -13,7 +14,7 @@ namespace Mommie.Replication;
 /// <typeparam name="TResult">What they get back.</typeparam>
 public abstract class StateMachine<TState, TCommand, TResult> : IStateMachine<TCommand, TResult>, ICheckedState
 {
-    private const int PageBytes = 64 << 10;
+    private static int PageBytes => (int)Simulated.Limit("page", 64 << 10, 64);
 
     private readonly StateCodec<TState> codec;
     private TState state;

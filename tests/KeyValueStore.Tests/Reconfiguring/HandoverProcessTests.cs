@@ -294,7 +294,7 @@ public sealed class HandoverProcessTests(ITestOutputHelper output)
             UntilAsync(
                 () =>
                     names
-                        .Select(name => new Mommie.Replication.Hosting.HostDirectory(
+                        .Select(name => new Mommie.Replication.Directories.HostDirectory(
                             Path.Combine(Store.Keys, name),
                             name
                         ))

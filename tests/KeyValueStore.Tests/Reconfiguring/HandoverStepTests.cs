@@ -178,7 +178,7 @@ public sealed class HandoverStepTests
     [Fact]
     public void A_build_that_lacks_the_version_stops_before_the_freeze()
     {
-        var snapshot = Mommie.Replication.Replicas.ServiceSnapshot.Split(old.State.Snapshot());
+        var snapshot = Mommie.Replication.Execution.ServiceSnapshot.Split(old.State.Snapshot());
         var newer = (snapshot with { Header = snapshot.Header with { Version = 2 } }).Combine();
         Assert.Throws<NotSupportedException>(() => ((IPortableState)next.State).Rehearse(newer));
     }

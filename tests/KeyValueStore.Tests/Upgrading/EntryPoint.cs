@@ -9,13 +9,17 @@ using Xunit.Runner.InProc.SystemConsole;
 
 namespace KeyValueStore.Tests;
 
-/// <summary>Runs the tests, or a replica of <see cref="StoreVersion2"/> with the command line of the store's own.</summary>
+/// <summary>Runs the tests, a simulation, or a replica of <see cref="StoreVersion2"/> with the command line of the store's own.</summary>
 internal static class EntryPoint
 {
     private static async Task<int> Main(string[] args) =>
         args switch
         {
             ["replica", var name, "--keys", var keys] => await RunReplicaAsync(name, keys),
+            ["simulate", var first, var count] => Simulating.Campaign.Print(
+                int.Parse(first, null),
+                int.Parse(count, null)
+            ),
             // The rest is what xunit would generate. IDEs pass these options.
             _ when args.Any(arg => arg is "-automated" or "@@") => await ConsoleRunner.Run(args),
             _ => await TestPlatformTestFramework.RunAsync(args, SelfRegisteredExtensions.AddSelfRegisteredExtensions),

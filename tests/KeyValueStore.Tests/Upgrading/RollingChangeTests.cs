@@ -66,7 +66,7 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
         );
         var backup = Path.Combine(store.Keys, "store.backup");
         await Tool.MommieAsync("backup", "--keys", store.Keys, "-o", backup);
-        Assert.Equal(4, Mommie.Replication.Backups.BackupFile.Read(backup).Header.Format);
+        Assert.Equal(4, Mommie.Replication.Directories.BackupFile.Read(backup).Header.Format);
     }
 
     private async Task UnderLoadAsync(StoreProcesses store, string protocol, Func<Task> change)

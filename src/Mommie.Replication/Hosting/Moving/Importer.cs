@@ -24,7 +24,7 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
     private const int FetchCount = 2048;
 
     // Buffers grow by doubling, so an op stays just below a power of two.
-    private const int OpBytes = 960 << 10;
+    private static int OpBytes => (int)Simulated.Limit("import", 960 << 10, 2 << 10);
 
     private static readonly TimeSpan FetchTime = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan LongestRest = TimeSpan.FromSeconds(1);

@@ -136,7 +136,10 @@ internal sealed class Mover : IDisposable
         }
 
         // Only the first round is long, and a collection must not run into the pause.
-        if (record is { Departure.Step: 1 } or { Arrival: { IsLoaded: false, Bytes: > 4 * EpochState.FreezeBytes } })
+        if (
+            record.Departure?.Step == 1
+            || (record.Arrival is { IsLoaded: false, Bytes: var bytes } && bytes > 4 * EpochState.FreezeBytes)
+        )
         {
             HeapGovernor.Check();
         }

@@ -1,0 +1,219 @@
+using System.Text;
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Execution;
+using Mommie.Replication.Messages;
+using Mommie.Replication.Testing.Worlds;
+using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Wire;
+
+namespace Mommie.Replication.Testing.Judging;
+
+/// <summary>A call as its caller saw it. Its id counts the calls, and orders their beginnings.</summary>
+internal sealed class Operation(long id, object client, string caller, bool isQuery, byte[] payload)
+{
+    public long Id => id;
+
+    public object Client => client;
+
+    public bool IsQuery => isQuery;
+
+    public byte[] Payload => payload;
+
+    /// <summary>The id of the last call that began before this one ended; none while it is open.</summary>
+    public long Ended { get; set; } = long.MaxValue;
+
+    public Tagged? Result { get; set; }
+
+    public Exception? Error { get; set; }
+
+    /// <summary>Whether the manual promises that anyone's later read settles it.</summary>
+    public bool IsSettledByReads { get; set; }
+
+    /// <summary>How often a replica has run it as a query.</summary>
+    public int QueryRuns { get; set; }
+
+    public override string ToString() =>
+        $"{caller}'s {(isQuery ? "query" : "command")} {id} ({CallLedger.Show(payload)})";
+}
+
+/// <summary>Records every call, and checks in the end what replication.md promises of calls.</summary>
+internal sealed class CallLedger(World world, Lineage lineage)
+{
+    private readonly List<Operation> operations = [];
+
+    public int Answered => operations.Count(operation => operation.Result is not null);
+
+    /// <summary>Whether some machine's clock has been wrong.</summary>
+    public bool HasClockJumps { get; set; }
+
+    public Operation this[long id] => operations[(int)id];
+
+    public static string Show(ReadOnlySpan<byte> bytes)
+    {
+        const int Most = 120;
+        var text = Encoding.UTF8.GetString(bytes[..Math.Min(bytes.Length, Most)]);
+        return string.Concat(text.Select(c => char.IsControl(c) ? '?' : c)) + (bytes.Length > Most ? "..." : "");
+    }
+
+    public Operation Begin(object client, string caller, bool isQuery, byte[] payload)
+    {
+        operations.Add(new(operations.Count, client, caller, isQuery, payload));
+        return operations[^1];
+    }
+
+    public void End(Operation operation) => operation.Ended = operations.Count - 1;
+
+    /// <param name="final">The history of the closed service.</param>
+    /// <param name="pages">Its state machine's pages.</param>
+    /// <param name="create">Makes a state machine, which then runs the history without ever being restored.</param>
+    public void Check(History final, IReadOnlyList<Page> pages, Func<ICommandExecutor> create)
+    {
+        var prefixes = final.Prefixes();
+        var executed = new Dictionary<long, int>();
+        foreach (var step in prefixes.Skip(1).Where(step => !executed.TryAdd(step.Call, step.Length)))
+        {
+            world.Report(
+                "twice",
+                $"{this[step.Call]} was executed at positions {executed[step.Call]} and {step.Length}"
+            );
+        }
+
+        var seen = operations.ConvertAll(operation => PositionOf(operation, prefixes, executed));
+        CheckOrder(seen);
+        CheckSettled(seen, executed);
+        CheckValues(prefixes, seen, pages, create);
+    }
+
+    private static bool IsSame(Operation operation, Answer expected) =>
+        (expected.Status, operation.Result, operation.Error) switch
+        {
+            (AnswerStatus.Ok, { } result, _) => result.Payload.Span.SequenceEqual(expected.Payload.Span),
+            (AnswerStatus.Rejected, _, CommandRejectedException e) => e.Message
+                == Encoding.UTF8.GetString(expected.Payload.Span),
+            (AnswerStatus.Failed, _, CommandFailedException) => true,
+            _ => false,
+        };
+
+    // The length of the history that an answer reflects; null if the call has no answer that shows one.
+    private int? PositionOf(Operation operation, List<History> prefixes, Dictionary<long, int> executed)
+    {
+        int? position = executed.TryGetValue(operation.Id, out var known) ? known : null;
+        switch (operation.Result, operation.Error)
+        {
+            case ({ } result, _) when result.Call != operation.Id || lineage.Find(result.Number) is null:
+                world.Report("forged", $"{operation} got an answer that was not its own");
+                return null;
+            case ({ } result, _):
+                var history = lineage.Find(result.Number)!;
+                if (prefixes.ElementAtOrDefault(history.Length) == history)
+                {
+                    return history.Length;
+                }
+
+                world.Report("lost", $"{operation} was answered after {history}, which the service has since lost");
+                return null;
+            case (_, CallRefusedException) when position is not null:
+                world.Report("refused", $"{operation} was refused, and executed all the same");
+                return null;
+            case (_, CommandRejectedException or CommandFailedException) when !operation.IsQuery && position is null:
+                world.Report("failed", $"{operation} left no trace, and ended with: {operation.Error!.Message}");
+                return null;
+            case (_, CommandRejectedException or CommandFailedException):
+                return position;
+            case (_, null or CallRefusedException or OutcomeUnknownException or OperationCanceledException):
+                return null;
+            default:
+                world.Report("exception", $"{operation} ended with {operation.Error}");
+                return null;
+        }
+    }
+
+    // With all answers on one history, this is linearizability.
+    private void CheckOrder(List<int?> seen)
+    {
+        var byEnd = new Queue<Operation>(operations.Where(o => seen[(int)o.Id] is not null).OrderBy(o => o.Ended));
+        Operation? latest = null;
+        int At(Operation? operation) => operation is null ? 0 : seen[(int)operation.Id]!.Value;
+        foreach (var operation in operations.Where(o => seen[(int)o.Id] is not null))
+        {
+            while (byEnd.TryPeek(out var earlier) && earlier.Ended < operation.Id)
+            {
+                latest = At(byEnd.Dequeue()) >= At(latest) ? earlier : latest;
+            }
+
+            if (At(operation) < At(latest) + (operation.IsQuery ? 0 : 1))
+            {
+                world.Report(
+                    "stale",
+                    $"{operation} is at position {At(operation)}, but began after {latest} had been answered at {At(latest)}"
+                );
+            }
+        }
+    }
+
+    private void CheckSettled(List<int?> seen, Dictionary<long, int> executed)
+    {
+        foreach (
+            var unknown in operations.Where(o =>
+                o is { IsQuery: false, Error: OutcomeUnknownException or OperationCanceledException }
+            )
+        )
+        {
+            if (
+                executed.TryGetValue(unknown.Id, out var position)
+                && operations.Find(later =>
+                    later.Id > unknown.Ended
+                    && seen[(int)later.Id] < position
+                    && (later.Client == unknown.Client || (later.IsQuery && unknown.IsSettledByReads && !HasClockJumps))
+                )
+                    is { } settling
+            )
+            {
+                world.Report(
+                    settling.Client == unknown.Client ? "unsettled" : "late",
+                    $"{unknown} was given up, {settling} then did not see it, and it was executed afterwards"
+                );
+            }
+        }
+    }
+
+    private void CheckValues(
+        List<History> prefixes,
+        List<int?> seen,
+        IReadOnlyList<Page> pages,
+        Func<ICommandExecutor> create
+    )
+    {
+        using var scope = new MachineRunner.Scope(CodecContext.Latest);
+        var reference = create();
+        Enumerable.Range(1, reference.LatestVersion).ToList().ForEach(reference.UseVersion);
+        var answered = operations.Where(o => seen[(int)o.Id] is not null).ToLookup(o => seen[(int)o.Id]);
+        foreach (var step in prefixes)
+        {
+            var applied = step.Parent is null ? default : reference.Apply(Witness.CallOf(this[step.Call].Payload));
+            foreach (var operation in answered[step.Length])
+            {
+                var expected =
+                    step.Parent is not null && operation.Id == step.Call
+                        ? applied
+                        : reference.Query(Witness.CallOf(operation.Payload));
+                if (!IsSame(operation, expected))
+                {
+                    var found = operation.Result is { } result ? Show(result.Payload.Span) : operation.Error!.Message;
+                    world.Report(
+                        "value",
+                        $"{operation} gave {found}, but {Show(expected.Payload.Span)} on a state machine that was never restored"
+                    );
+                }
+            }
+        }
+
+        if (!new PagedValue(reference.Snapshot()).Equals(new PagedValue(pages)))
+        {
+            world.Report(
+                "value",
+                $"after {prefixes[^1]}, the snapshot differs from that of a state machine that was never restored"
+            );
+        }
+    }
+}

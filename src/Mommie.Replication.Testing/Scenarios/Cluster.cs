@@ -1,0 +1,142 @@
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Directories;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Execution;
+using Mommie.Replication.Operating;
+using Mommie.Replication.Protocols;
+using Mommie.Replication.Testing.Judging;
+using Mommie.Replication.Testing.Worlds;
+using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Modules.Platform;
+using Mommie.Simulation;
+
+namespace Mommie.Replication.Testing.Scenarios;
+
+/// <summary>A simulated service: its keys, hosts and callers, and the ledgers that judge them. It is made and used by a script.</summary>
+internal sealed class Cluster
+{
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(50);
+
+    private readonly SortedDictionary<string, SimulatedHost> hosts = new(StringComparer.Ordinal);
+    private readonly HostLimits limits;
+
+    public Cluster(World world, Setting setting, Troubles troubles)
+    {
+        (World, Setting, Troubles, Dice) = (world, setting, troubles, world.Dice.Other(2));
+        Keys = Path.Combine(world.Root, "keys");
+        limits = new() { LogBytes = Simulated.Limit("log", new HostLimits().LogBytes, 8 << 10) };
+        Format = Has(Troubles.OldFormat) ? ServiceHeader.SessionFormat : CodecContext.LatestFormat;
+        Deal(setting.Protocol ?? (Dice.Chance(0.5) ? ReplicationProtocol.Raft : ReplicationProtocol.Pbft));
+        Epochs = new(world, Chain.Load(Path.Combine(Keys, "c1"))!.First);
+        Calls = new(world, Lineage);
+        Callers = new(this);
+    }
+
+    public World World { get; }
+
+    public Setting Setting { get; }
+
+    public Troubles Troubles { get; }
+
+    public Dice Dice { get; }
+
+    public string Keys { get; }
+
+    public int Format { get; private set; }
+
+    public Lineage Lineage { get; } = new();
+
+    public EpochLedger Epochs { get; }
+
+    public CallLedger Calls { get; }
+
+    public Callers Callers { get; }
+
+    public ReplicationProtocol Protocol =>
+        Epochs.Head.Witnesses > 1 ? ReplicationProtocol.Pbft : ReplicationProtocol.Raft;
+
+    public IReadOnlyList<SimulatedHost> Hosts => [.. hosts.Values];
+
+    /// <summary>The hosts of the latest epoch.</summary>
+    public IReadOnlyList<SimulatedHost> Members => [.. Epochs.Head.Members.Select(member => this[member.Name])];
+
+    public SimulatedHost this[string name] =>
+        hosts.TryGetValue(name, out var host) ? host : hosts[name] = new(this, name);
+
+    public static string AddressOf(string name) => $"{name}.test:7101";
+
+    /// <summary>Whether a condition came to hold in time.</summary>
+    public static async Task<bool> UntilAsync(Func<bool> condition, TimeSpan patience)
+    {
+        for (var start = Clock.Timestamp; !condition() && Clock.Since(start) < patience; )
+        {
+            await Clock.DelayAsync(Poll);
+        }
+
+        return condition();
+    }
+
+    public bool Has(Troubles trouble) => Troubles.HasFlag(trouble);
+
+    public ReplicationOptions OptionsOf(string name) =>
+        new()
+        {
+            Keys = Path.Combine(Keys, name),
+            Replica = hosts.ContainsKey(name) ? name : null,
+            Limits = limits,
+        };
+
+    /// <summary>Starts the first hosts, and moves the service to the latest version of its state machine.</summary>
+    public async Task StartAsync()
+    {
+        Members.ToList().ForEach(host => host.Start());
+        var latest = Members[0].CreateMachine(World.Spawn(new(World, "script")), (_, _) => { }).LatestVersion;
+        for (var version = 2; version <= latest; version++)
+        {
+            await OperateAsync(client => client.UpgradeAsync(version, default));
+        }
+    }
+
+    public async Task RaiseFormatAsync()
+    {
+        await OperateAsync(client => client.RaiseFormatAsync(CodecContext.LatestFormat, isForced: false, default));
+        Format = CodecContext.LatestFormat;
+    }
+
+    /// <summary>Runs a command of the operator in a process of its own.</summary>
+    /// <param name="work">The command.</param>
+    /// <param name="started">Is given the process. If that is killed, the task is cancelled.</param>
+    public async Task OperateAsync(Func<OperatorClient, Task> work, Action<SimulatedProcess>? started = null)
+    {
+        var process = World.Spawn(new(World, "operator"));
+        started?.Invoke(process);
+        var running = process.Start(async () =>
+        {
+            await using var client = new OperatorClient(
+                new() { Keys = Keys, Timeout = TimeSpan.FromSeconds(30) },
+                process
+            );
+            await work(client);
+        });
+        await Task.WhenAny(running, process.Exited);
+        process.Kill(losesPower: false);
+        await (running.IsCompleted ? running : throw new OperationCanceledException("the command was interrupted"));
+    }
+
+    public async Task RemoveAsync(SimulatedHost host)
+    {
+        await host.ShutDownAsync();
+        hosts.Remove(host.Name);
+        if (Directory.Exists(host.Location))
+        {
+            host.Erase();
+        }
+    }
+
+    private void Deal(ReplicationProtocol protocol)
+    {
+        var addresses = ServiceProtocol.Replicas(ServiceProtocol.Of(protocol).DefaultPlan()).Select(AddressOf);
+        ServiceKeys.Create(Keys, protocol, [.. addresses], Format);
+        World.Log("script", $"{protocol} in format {Format}, with {Troubles}");
+    }
+}

@@ -1,0 +1,156 @@
+using Microsoft.Extensions.Logging.Abstractions;
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Directories;
+using Mommie.Replication.Testing.Judging;
+using Mommie.Replication.Testing.Worlds;
+using Mommie.Runtime.Modules.Platform;
+
+namespace Mommie.Replication.Testing.Scenarios;
+
+/// <summary>What one seed has done and found.</summary>
+internal sealed record RunReport(
+    ulong Seed,
+    int Handovers,
+    int Calls,
+    long Events,
+    uint Digest,
+    IReadOnlyList<Violation> Violations,
+    IReadOnlyList<string> Lines
+)
+{
+    /// <summary>The first violation, after the lines that led to it.</summary>
+    public string Describe() =>
+        Violations is [var first, ..]
+            ? $"seed {Seed}: {first.Text}\n\nThe last events, with their simulated time in seconds:\n{string.Join('\n', first.History)}"
+            : $"seed {Seed}: {Handovers} handovers and {Calls} calls";
+}
+
+/// <summary>One run: rounds of faults during a change of the service, each followed by a calm in which everything must recover.</summary>
+internal sealed class Scenario(Cluster cluster)
+{
+    private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan Interlude = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan RecoveryTime = TimeSpan.FromMinutes(2);
+
+    private readonly Nemesis nemesis = new(cluster);
+    private readonly SimulatedOperator commands = new(cluster);
+    private readonly SimulatedCaller probe = cluster.Callers.Probe();
+
+    private World World => cluster.World;
+
+    public static RunReport Run(Setting setting, ulong seed, CancellationToken cancellation = default) =>
+        Run(setting, seed, cluster => new Scenario(cluster).RunAsync(), cancellation);
+
+    /// <summary>Runs a script on a new service. Unless it has found something, the service is then closed and its calls are judged.</summary>
+    public static RunReport Run(
+        Setting setting,
+        ulong seed,
+        Func<Cluster, Task> script,
+        CancellationToken cancellation = default
+    )
+    {
+        var swarm = new Simulation.Dice(seed).Other(0);
+        var troubles = Enum.GetValues<Troubles>()
+            .Where(kind =>
+                kind != Troubles.All
+                && setting.Possible.HasFlag(kind)
+                && swarm.Chance(kind == Troubles.OldFormat ? 0.2 : 0.6)
+            )
+            .Aggregate(setting.Certain, (all, kind) => all | kind);
+        using var world = new World(seed) { ShrinksLimits = troubles.HasFlag(Troubles.SmallLimits) };
+        Cluster? cluster = null;
+        world.Run(
+            async () =>
+            {
+                try
+                {
+                    cluster = new(world, setting, troubles);
+                    await cluster.StartAsync();
+                    await script(cluster);
+                    await CloseAsync(cluster);
+                }
+                catch (TimeoutException e)
+                {
+                    world.Report("stuck", $"the faults have ended, but {e.Message}");
+                }
+            },
+            cancellation
+        );
+        return new(
+            seed,
+            cluster!.Epochs.Handovers,
+            cluster.Calls.Answered,
+            world.Events,
+            world.Digest,
+            world.Violations,
+            world.Lines
+        );
+    }
+
+    // A final backup gives the history that every answer must be part of.
+    private static async Task CloseAsync(Cluster cluster)
+    {
+        cluster.Callers.IsActive = false;
+        var path = Path.Combine(cluster.World.Root, "final.backup");
+        await cluster.OperateAsync(client => client.BackupAsync(path, isFinal: true, default));
+        var (final, pages) = Witness.Split(BackupFile.Read(path).Pages, cluster.Lineage);
+        cluster.Calls.Check(final, pages, () => cluster.Setting.Create("reference", NullLogger.Instance));
+    }
+
+    private async Task RunAsync()
+    {
+        cluster.Callers.Start();
+        var (changes, drills) = (new Changes(cluster, commands, nemesis), new Drills(cluster, probe));
+        for (var round = 0; round < cluster.Setting.Rounds || IsShort(round); round++)
+        {
+            drills.Prepare();
+            nemesis.Storm();
+            cluster.Callers.Stir();
+            await Clock.DelayAsync(cluster.Dice.Between(Moment, Interlude));
+            await changes.AttemptAsync();
+            await Clock.DelayAsync(cluster.Dice.Between(Moment, Interlude));
+            drills.Rescue();
+            await RecoverAsync(changes);
+            await drills.RunAsync();
+            await changes.RepairAsync();
+        }
+
+        if (cluster.Format < CodecContext.LatestFormat)
+        {
+            await cluster.RaiseFormatAsync();
+        }
+    }
+
+    private bool IsShort(int round) =>
+        World.Violations.Count == 0
+        && round < 100
+        && (cluster.Epochs.Handovers == 0 || cluster.Calls.Answered < cluster.Setting.Calls);
+
+    // Small disks and a dead successor outlast the first check: the service must go on in spite of them.
+    private async Task RecoverAsync(Changes changes)
+    {
+        nemesis.Calm();
+        World.Log("script", "the faults end");
+        await ProgressAsync();
+        await changes.SettleAsync();
+        await ProgressAsync();
+    }
+
+    private async Task ProgressAsync()
+    {
+        var start = Clock.Timestamp;
+        while (
+            (await probe.CallAsync(cluster.Callers.NextCall(isQuery: false))).Error
+                is OutcomeUnknownException
+                    or Runtime.Hosting.CallRefusedException
+        )
+        {
+            if (Clock.Since(start) > RecoveryTime)
+            {
+                throw new TimeoutException($"no call has been answered for {RecoveryTime}");
+            }
+
+            await Clock.DelayAsync(Moment);
+        }
+    }
+}

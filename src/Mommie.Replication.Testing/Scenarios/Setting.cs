@@ -1,0 +1,56 @@
+using Microsoft.Extensions.Logging;
+using Mommie.Replication.Execution;
+
+namespace Mommie.Replication.Testing.Scenarios;
+
+/// <summary>The kinds of trouble that a run may have. Each seed leaves some out, so that the others are not drowned.</summary>
+[Flags]
+internal enum Troubles
+{
+    None = 0,
+    Restarts = 1 << 0,
+    Crashes = 1 << 1,
+    Pauses = 1 << 2,
+    Partitions = 1 << 3,
+    SlowDisks = 1 << 4,
+    FullDisks = 1 << 5,
+    SmallDisks = 1 << 6,
+    ClockJumps = 1 << 7,
+    SlowCalls = 1 << 8,
+    OldDirectories = 1 << 9,
+    OldBuilds = 1 << 10,
+    Byzantine = 1 << 11,
+    Operators = 1 << 12,
+    Absences = 1 << 13,
+    DeadSuccessors = 1 << 14,
+    Echoes = 1 << 15,
+    Rescues = 1 << 16,
+    Changes = 1 << 17,
+    OldFormat = 1 << 18,
+    SmallLimits = 1 << 19,
+    All = (1 << 20) - 1,
+}
+
+/// <summary>What is tested, and how.</summary>
+/// <param name="Create">Makes the state machine of a replica with that name.</param>
+/// <param name="NextCall">Draws an encoded command or query.</param>
+internal sealed record Setting(
+    Func<string, ILogger, ICommandExecutor> Create,
+    Func<Random, (byte[] Payload, bool IsQuery)> NextCall
+)
+{
+    /// <summary>Null to let the seed choose.</summary>
+    public ReplicationProtocol? Protocol { get; init; }
+
+    /// <summary>Those from which the seed chooses.</summary>
+    public Troubles Possible { get; init; } = Troubles.All;
+
+    /// <summary>Those that every run has.</summary>
+    public Troubles Certain { get; init; }
+
+    /// <summary>How many changes the operator attempts.</summary>
+    public int Rounds { get; init; } = 4;
+
+    /// <summary>A run goes on until so many calls have been answered.</summary>
+    public int Calls { get; init; }
+}

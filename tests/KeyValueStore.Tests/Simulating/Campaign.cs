@@ -1,0 +1,47 @@
+using Mommie.Replication.Testing;
+using Mommie.Replication.Testing.Scenarios;
+
+namespace KeyValueStore.Tests.Simulating;
+
+/// <summary>Runs a <see cref="TestMachine"/> service under every kind of fault, seed by seed.</summary>
+internal static class Campaign
+{
+    public static Setting Setting { get; } =
+        ServiceSimulation.SettingOf<TestCommand, string>(
+            () => new TestMachine(),
+            Command,
+            random => new("get", Key(random))
+        );
+
+    /// <summary>The command <c>simulate FIRST COUNT</c>: a line for each seed and violation, or with one seed, its whole log.</summary>
+    public static int Print(int first, int count)
+    {
+        var (handovers, failures) = (0, 0);
+        foreach (var run in Enumerable.Range(first, count).Select(seed => Scenario.Run(Setting, (ulong)seed)))
+        {
+            Console.WriteLine(string.Concat(count == 1 ? run.Lines.Select(line => line + "\n") : []) + Summary(run));
+            run.Violations.ToList().ForEach(violation => Console.WriteLine($"  {violation.Kind}: {violation.Text}"));
+            (handovers, failures) = (handovers + run.Handovers, failures + Math.Sign(run.Violations.Count));
+        }
+
+        Console.WriteLine($"{handovers} handovers, {failures} of {count} seeds failed");
+        return Math.Sign(failures);
+    }
+
+    public static string Summary(RunReport run) =>
+        $"seed {run.Seed}: {run.Handovers} handovers, {run.Calls} calls, {run.Events} events, digest {run.Digest:x8}";
+
+    private static string Key(Random random) => $"k{random.Next(40)}";
+
+    // Some values are large enough to be sent as chunks, and to need several rounds of a handover.
+    private static TestCommand Command(Random random) =>
+        random.Next(20) switch
+        {
+            0 => new("bug"),
+            1 => new("unknown"),
+            2 => new("put", Key(random), new('x', random.Next(12_000))),
+            < 8 => new("count", "n" + Key(random)),
+            < 11 => new("get", Key(random)),
+            _ => new("put", Key(random), $"{random.Next()}"),
+        };
+}
