@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Mommie.Replication;
 
-/// <summary>The library's log messages: event ids 90 to 109.</summary>
+/// <summary>The library's log messages: event ids 90 to 119.</summary>
 internal static partial class ReplicationLog
 {
     [LoggerMessage(
@@ -112,4 +112,35 @@ internal static partial class ReplicationLog
 
     [LoggerMessage(107, LogLevel.Critical, "{Node} stops, because it can no longer follow handovers")]
     public static partial void MoverStopped(ILogger logger, string node, Exception cause);
+
+    [LoggerMessage(
+        110,
+        LogLevel.Warning,
+        "{Node} took {Milliseconds} ms to answer a batch of queries, and did nothing else meanwhile: make Query quicker"
+    )]
+    public static partial void SlowQuery(ILogger logger, string node, long milliseconds);
+
+    [LoggerMessage(
+        111,
+        LogLevel.Error,
+        "{Node} has been answering a batch of queries for {Seconds} s. If Query never returns, restart this host"
+    )]
+    public static partial void QueryHangs(ILogger logger, string node, long seconds);
+
+    [LoggerMessage(
+        112,
+        LogLevel.Warning,
+        "{Node} sees the service's time {Seconds} s ahead of its own clock: the clock of some host is wrong, or has been"
+    )]
+    public static partial void Skew(ILogger logger, string node, long seconds);
+
+    [LoggerMessage(113, LogLevel.Warning, "{Node} votes to abandon the handover to epoch {Number}: {Reasons}")]
+    public static partial void Abandoning(ILogger logger, string node, int number, string reasons);
+
+    [LoggerMessage(
+        114,
+        LogLevel.Warning,
+        "{Node} was absent from a handover, and its seat is vacant. Stop it, delete its directory, and run `mommie reconfigure --replace {Node}`"
+    )]
+    public static partial void Unseated(ILogger logger, string node);
 }

@@ -17,6 +17,7 @@ namespace KeyValueStore.Tests;
 public sealed class Format4ServiceTests
 {
     private readonly TestLog log = new() { Level = LogLevel.Information };
+    private readonly DirectEpoch first = new();
     private long sequence;
 
     [Fact]
@@ -114,7 +115,7 @@ public sealed class Format4ServiceTests
     private ReplicatedState WithSessions(Func<IStateMachine<string, int>> create)
     {
         var replica = DirectReplica.Of(create, log, CodecContext.ExactFormat);
-        replica.Begin(EpochRecord.Initial(new DirectEpoch().Epoch, null));
+        replica.Begin(EpochRecord.Initial(first.Epoch, null));
         return replica;
     }
 
@@ -123,7 +124,7 @@ public sealed class Format4ServiceTests
 
     private string Answer(ReplicatedState replica, Call call)
     {
-        var envelope = DirectEpoch.Enveloped(
+        var envelope = first.Enveloped(
             new("operator", Guid.Empty, ++sequence, replica.Sessions.Executed, [call]),
             DirectEpoch.OperatorKey
         );

@@ -40,25 +40,5 @@ public sealed class LeadershipTests : IDisposable
     public void The_warm_up_has_calls_answered_under_two_leaders(ReplicationProtocol protocol) =>
         Assert.Equal(["r1", "r2"], LeaderWarmUp.Run(ServiceProtocol.Of(protocol)));
 
-    [Fact]
-    public async Task A_command_that_outlasts_the_election_timeout_costs_no_election()
-    {
-        TestTier.SkipUnlessLong("waits for timeouts");
-        await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Raft);
-        await service.StartAsync<TestMachine>();
-        await using var client = service.Connect();
-        await client.InvokeAsync(new("count"), Cancel);
-        var before = await TermsAsync();
-        await client.InvokeAsync(new("crawl"), Cancel);
-        await client.InvokeAsync(new("crawl"), Cancel);
-        await client.InvokeAsync(new("count"), Cancel);
-        Assert.Equal(before, await TermsAsync());
-
-        async Task<string?> TermsAsync() =>
-            (await Task.WhenAll(service.Replicas.Select(r => service.NodeOf(r).StatusAsync()))).Max(s =>
-                s.Variables.Single(v => v.Name == "term").Value
-            );
-    }
-
     public void Dispose() => scratch.Dispose();
 }

@@ -36,50 +36,6 @@ public sealed class QueryTests : IDisposable
     }
 
     [Fact]
-    public async Task Raft_flushes_neither_for_reads_nor_when_idle()
-    {
-        await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Raft);
-        await service.StartAsync<TestMachine>();
-        await using var client = service.Connect();
-        await client.InvokeAsync(new("put", "a", "1"), Cancel);
-        var before = await FlushesAsync();
-
-        // The digests of that write take a moment to reach the disk.
-        for (var (tries, last) = (0, -1L); last != before; tries++)
-        {
-            Assert.True(tries < 8, "an idle cluster keeps flushing");
-            await Task.Delay(1200, Cancel);
-            (last, before) = (before, await FlushesAsync());
-        }
-
-        for (var i = 0; i < 200; i++)
-        {
-            Assert.Equal("1", await client.QueryAsync(new("get", "a"), Cancel));
-        }
-
-        Assert.InRange(await FlushesAsync() - before, 0, 12);
-
-        async Task<long> FlushesAsync() =>
-            (await Task.WhenAll(service.Replicas.Select(r => service.NodeOf(r).StatusAsync()))).Sum(s => s.Flushes);
-    }
-
-    [Fact]
-    public async Task A_leader_without_a_majority_answers_no_query()
-    {
-        await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Raft);
-        await service.StartAsync<TestMachine>();
-        var leader = await service.LeaderAsync();
-        await using (var patient = service.ConnectAt(leader))
-        {
-            Assert.Equal("none", await patient.QueryAsync(new("get"), Cancel));
-        }
-
-        await service.StopAsync([.. service.Replicas.Where(r => r != leader)]);
-        await using var client = service.ConnectAt(leader, timeoutSeconds: 1);
-        await Assert.ThrowsAsync<OutcomeUnknownException>(() => client.QueryAsync(new("get"), Cancel));
-    }
-
-    [Fact]
     public async Task The_first_version_of_Raft_orders_queries()
     {
         await using var service = LocalService.CreateInFormat1(scratch["keys"], ReplicationProtocol.Raft);

@@ -112,7 +112,7 @@ internal sealed class CallLedger(World world, Lineage lineage)
 
                 world.Report("lost", $"{operation} was answered after {history}, which the service has since lost");
                 return null;
-            case (_, CallRefusedException) when position is not null:
+            case (_, CallRefusedException or ServiceClosedException) when position is not null:
                 world.Report("refused", $"{operation} was refused, and executed all the same");
                 return null;
             case (_, CommandRejectedException or CommandFailedException) when !operation.IsQuery && position is null:
@@ -120,7 +120,14 @@ internal sealed class CallLedger(World world, Lineage lineage)
                 return null;
             case (_, CommandRejectedException or CommandFailedException):
                 return position;
-            case (_, null or CallRefusedException or OutcomeUnknownException or OperationCanceledException):
+            case (
+                _,
+                null
+                    or CallRefusedException
+                    or ServiceClosedException
+                    or OutcomeUnknownException
+                    or OperationCanceledException
+            ):
                 return null;
             default:
                 world.Report("exception", $"{operation} ended with {operation.Error}");

@@ -101,11 +101,11 @@ internal sealed class EpochLedger(World world, Epoch first)
         var next = departure.Proposal.Epoch;
         chosen.Add(next);
         var holders = loaded.GetValueOrDefault((next.Id, departure.Step), []);
-        if (holders.Count == 0)
+        if (next.Configuration.Seated.FirstOrDefault(member => !holders.Contains(member.Name)) is { } lacking)
         {
             world.Report(
                 "continuity",
-                $"epoch {record.Own.Number} was sealed before its successor had loaded step {departure.Step}"
+                $"epoch {record.Own.Number} was sealed before {lacking.Name} had loaded step {departure.Step}"
             );
         }
     }

@@ -60,8 +60,6 @@ internal sealed class SimulatedCaller(Cluster cluster, SimulatedProcess process,
 /// <summary>The load: callers in processes of their own, and in those of the hosts.</summary>
 internal sealed class Callers(Cluster cluster)
 {
-    private const int BurstCalls = 12;
-
     private static readonly string[] Names = ["c1", "c2"];
     private static readonly int[] TimeoutSeconds = [1, 3, 10];
     private static readonly TimeSpan QuickestThought = TimeSpan.FromMilliseconds(1);
@@ -71,6 +69,7 @@ internal sealed class Callers(Cluster cluster)
     private readonly Random random = new((int)cluster.Dice.Next());
     private readonly List<SimulatedProcess> processes = [];
     private readonly Signal stirred = new();
+    private readonly double intensity = cluster.Setting.Calls > 0 ? 1 : cluster.Dice.Of([0.1, 0.1, 0.25, 0.25, 1]);
     private int burst;
 
     public IReadOnlyList<SimulatedProcess> Processes => processes.FindAll(process => !process.IsDead);
@@ -84,11 +83,14 @@ internal sealed class Callers(Cluster cluster)
         return isQuery is null || call.IsQuery == isQuery ? call : NextCall(isQuery);
     }
 
-    /// <summary>Has them make a few calls at once.</summary>
+    /// <summary>Perhaps has them make a few calls at once.</summary>
     public void Stir()
     {
-        burst = BurstCalls;
-        stirred.Pulse();
+        if (cluster.Dice.Chance(intensity))
+        {
+            burst = cluster.Dice.Next(10);
+            stirred.Pulse();
+        }
     }
 
     public void Start()
@@ -127,7 +129,10 @@ internal sealed class Callers(Cluster cluster)
     private Task ThinkAsync() =>
         burst-- > 0
             ? Clock.DelayAsync(cluster.Dice.Between(QuickestThought, LongestThought / 4))
-            : Task.WhenAny(stirred.Next, Clock.DelayAsync(cluster.Dice.Between(LongestThought, 8 * LongestThought)));
+            : Task.WhenAny(
+                stirred.Next,
+                Clock.DelayAsync(cluster.Dice.Between(LongestThought / 2, 12 * LongestThought))
+            );
 
     private async Task LoadAsync(SimulatedCaller caller)
     {

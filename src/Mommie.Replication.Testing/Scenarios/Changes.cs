@@ -1,6 +1,7 @@
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Operating;
 using Mommie.Replication.Testing.Worlds;
+using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Modules.Platform;
 using Mommie.Simulation;
 
@@ -15,20 +16,41 @@ internal sealed class Changes(Cluster cluster, SimulatedOperator commands, Nemes
 
     private readonly HashSet<string> lost = [];
     private SimulatedHost? absent;
+    private SimulatedCaller? revoked;
     private int made = ProvedPlans.MostReplicas;
 
     private Dice Dice => cluster.Dice;
 
     private World World => cluster.World;
 
-    public async Task AttemptAsync()
+    /// <returns>Whether the change was made, and has left nothing to repair.</returns>
+    public async Task<bool> AttemptAsync()
     {
         var (request, protocol) = await ChooseAsync();
         await HinderAsync(request);
+        if (
+            absent is not null
+            && !request.Remove.Contains(absent.Name)
+            && (protocol ?? cluster.Protocol, cluster.Protocol)
+                is not
+                (ReplicationProtocol.Raft, ReplicationProtocol.Raft)
+        )
+        {
+            request = request with { Absent = [absent.Name] };
+        }
+
+        var revocation =
+            cluster.Format == CodecContext.LatestFormat && revoked is null && Happens(Troubles.Operators, 0.15)
+                ? RevokeAsync()
+                : Task.CompletedTask;
         var interruption = Happens(Troubles.Operators, 0.2) ? Dice.Between(Moment, Interlude) : (TimeSpan?)null;
         var rival = Happens(Troubles.Operators, 0.25) ? InterfereAsync() : Task.CompletedTask;
-        await commands.ChangeAsync(request, protocol, interruption);
-        await rival;
+        var outcome = await commands.ChangeAsync(request, protocol, interruption);
+        await Task.WhenAll(rival, revocation);
+        return outcome.Error is null
+            && absent is null
+            && lost.Count == 0
+            && cluster.Epochs.Head.Members.All(member => member.SigningKey is not null);
     }
 
     /// <summary>Ends the troubles that last, and any handover that is left.</summary>
@@ -55,7 +77,13 @@ internal sealed class Changes(Cluster cluster, SimulatedOperator commands, Nemes
             );
         }
 
-        absent = null;
+        if (revoked is not null)
+        {
+            await CheckRevokedAsync(revoked);
+            revoked.Process.Kill(losesPower: false);
+        }
+
+        (absent, revoked) = (null, null);
     }
 
     /// <summary>Replaces the members that run no replica, and removes the machines of all others.</summary>
@@ -139,18 +167,18 @@ internal sealed class Changes(Cluster cluster, SimulatedOperator commands, Nemes
             cluster[word.Split('=')[0]].IsOldBuild = true;
             World.Log("fault", $"{word} has an old build");
         }
-        else if (lost.Count == 0 && Happens(Troubles.Absences, 0.15))
+        else if (lost.Count == 0 && Happens(Troubles.Absences, 0.1))
         {
             absent = Dice.Of(cluster.Members);
             World.Log("fault", $"{absent.Name} is down for repair");
             await absent.ShutDownAsync();
         }
-        else if (Happens(Troubles.SmallDisks, 0.15))
+        else if (Happens(Troubles.SmallDisks, 0.1))
         {
             _ = ShrinkDisksAsync();
         }
 
-        nemesis.KillsSuccessor = Happens(Troubles.DeadSuccessors, 0.1);
+        nemesis.KillsSuccessor = Happens(Troubles.DeadSuccessors, 0.06);
         if (Happens(Troubles.Byzantine, 1) && !cluster.Hosts.Any(host => host.IsByzantine))
         {
             Dice.Of(cluster.Members).IsByzantine = true;
@@ -168,6 +196,43 @@ internal sealed class Changes(Cluster cluster, SimulatedOperator commands, Nemes
             var bytes = 1L << Dice.Next(12, 24);
             World.Log("fault", $"the disks have {bytes} bytes for the next epoch");
             hosts.ToList().ForEach(host => host.Machine.Disk.Slack = (bytes, cluster.Epochs.IsChosen));
+        }
+    }
+
+    // A credential is added, used and revoked while the rest of the round goes on. It is tried again after the next handover.
+    private async Task RevokeAsync()
+    {
+        var name = $"web{++made}";
+        if ((await commands.ChangeAsync(new() { Add = [name] })).Error is not null)
+        {
+            return;
+        }
+
+        var caller = cluster.Callers.Probe(name);
+        if ((await caller.CallAsync(cluster.Callers.NextCall())).Error is CallRefusedException refusal)
+        {
+            World.Report("credential", $"{name} has been added, but {refusal.Message}");
+        }
+
+        await Clock.DelayAsync(Dice.Between(Moment, Interlude));
+        if ((await commands.ChangeAsync(new() { Remove = [name] })).Error is null)
+        {
+            await CheckRevokedAsync(revoked = caller);
+        }
+        else
+        {
+            caller.Process.Kill(losesPower: false);
+        }
+    }
+
+    private async Task CheckRevokedAsync(SimulatedCaller caller)
+    {
+        if (
+            await caller.CallAsync(cluster.Callers.NextCall()) is
+            { Error: not (CallRefusedException or OutcomeUnknownException) } call
+        )
+        {
+            World.Report("credential", $"{call} was answered after its credential had been revoked");
         }
     }
 

@@ -22,7 +22,7 @@ internal sealed class RescueCheck(Cluster cluster)
             from chosen in survivors
             from other in survivors
             let applied = other.Host.Applied.CommonPrefix(other.History)
-            where chosen.Rank >= other.Rank && chosen.History.CommonPrefix(applied) != applied
+            where chosen.Rank.IsAtLeast(other.Rank) && chosen.History.CommonPrefix(applied) != applied
             select $"{chosen.Host.Name} has the rank {chosen.Rank} and {chosen.History}, but {other.Host.Name}, of rank {other.Rank}, has applied {applied}";
         wrong.Take(1).ToList().ForEach(text => cluster.World.Report("rescue", text));
     }
@@ -50,7 +50,7 @@ internal sealed class RescueCheck(Cluster cluster)
                 {
                     Origin = () => BackupFile.Read(path),
                 }.LoadOrigin();
-                survivor = new(host, report.Header.Position, Witness.Split(runner.Snapshot(), cluster.Lineage).History);
+                survivor = new(host, report.Rank, Witness.Split(runner.Snapshot(), cluster.Lineage).History);
             }
             catch (Exception e) when (e is SettingException or LogException)
             {
@@ -62,5 +62,5 @@ internal sealed class RescueCheck(Cluster cluster)
         return survivor;
     }
 
-    private sealed record Survivor(SimulatedHost Host, long Rank, History History);
+    private sealed record Survivor(SimulatedHost Host, Rank Rank, History History);
 }

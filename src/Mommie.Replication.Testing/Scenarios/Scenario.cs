@@ -51,13 +51,13 @@ internal sealed class Scenario(Cluster cluster)
     {
         var swarm = new Simulation.Dice(seed).Other(0);
         var troubles = Enum.GetValues<Troubles>()
-            .Where(kind =>
-                kind != Troubles.All
-                && setting.Possible.HasFlag(kind)
-                && swarm.Chance(kind == Troubles.OldFormat ? 0.2 : 0.6)
-            )
+            .Where(kind => kind != Troubles.All && setting.Possible.HasFlag(kind) && swarm.Chance(ShareOf(kind)))
             .Aggregate(setting.Certain, (all, kind) => all | kind);
-        using var world = new World(seed) { ShrinksLimits = troubles.HasFlag(Troubles.SmallLimits) };
+        using var world = new World(seed)
+        {
+            ShrinksLimits = troubles.HasFlag(Troubles.SmallLimits),
+            ShortensWaits = troubles.HasFlag(Troubles.Impatience),
+        };
         Cluster? cluster = null;
         world.Run(
             async () =>
@@ -87,6 +87,14 @@ internal sealed class Scenario(Cluster cluster)
         );
     }
 
+    private static double ShareOf(Troubles kind) =>
+        kind switch
+        {
+            Troubles.OldFormat => 0.2,
+            Troubles.Impatience => 0.95,
+            _ => 0.6,
+        };
+
     // A final backup gives the history that every answer must be part of.
     private static async Task CloseAsync(Cluster cluster)
     {
@@ -107,7 +115,11 @@ internal sealed class Scenario(Cluster cluster)
             nemesis.Storm();
             cluster.Callers.Stir();
             await Clock.DelayAsync(cluster.Dice.Between(Moment, Interlude));
-            await changes.AttemptAsync();
+            while (await changes.AttemptAsync() && cluster.Has(Troubles.Changes) && cluster.Dice.Chance(0.6))
+            {
+                nemesis.Storm();
+            }
+
             await Clock.DelayAsync(cluster.Dice.Between(Moment, Interlude));
             drills.Rescue();
             await RecoverAsync(changes);

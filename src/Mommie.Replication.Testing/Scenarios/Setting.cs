@@ -28,7 +28,8 @@ internal enum Troubles
     Changes = 1 << 17,
     OldFormat = 1 << 18,
     SmallLimits = 1 << 19,
-    All = (1 << 20) - 1,
+    Impatience = 1 << 20,
+    All = (1 << 21) - 1,
 }
 
 /// <summary>What is tested, and how.</summary>
@@ -48,7 +49,7 @@ internal sealed record Setting(
     /// <summary>Those that every run has.</summary>
     public Troubles Certain { get; init; }
 
-    /// <summary>How many changes the operator attempts.</summary>
+    /// <summary>How often there are faults. The operator attempts at least one change each time.</summary>
     public int Rounds { get; init; } = 4;
 
     /// <summary>A run goes on until so many calls have been answered.</summary>

@@ -15,7 +15,7 @@ internal sealed record CommandOutcome(Exception? Error, IReadOnlyList<string> Li
 /// <summary>Runs <c>mommie reconfigure</c>, and starts the hosts that it asks for.</summary>
 internal sealed class SimulatedOperator(Cluster cluster)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(8);
 
     /// <param name="request">The change.</param>
     /// <param name="protocol">That of the next epoch; null to keep it.</param>
@@ -30,13 +30,14 @@ internal sealed class SimulatedOperator(Cluster cluster)
             .Add.Select(word => $"--add {word}")
             .Concat(request.Replace.Select(word => $"--replace {word}"))
             .Concat(request.Remove.Select(word => $"--remove {word}"))
+            .Concat(request.Absent.Select(word => $"--absent {word}"))
             .Concat(request.RotatesCredentials ? ["--rotate-keys"] : [])
             .Concat(protocol is null ? [] : [$"--protocol {protocol}"]);
         return RunAsync(
             string.Join(' ', words),
             protocol,
             interruptsAfter,
-            change => change.RunAsync(request, default)
+            change => change.RunAsync(request with { ChangesDeployment = protocol is not null }, default)
         );
     }
 

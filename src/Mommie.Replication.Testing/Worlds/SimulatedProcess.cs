@@ -211,6 +211,8 @@ internal sealed class SimulatedProcess : ISimulatedProcess, ITls, ILogger
 
     public long Limit(string name, long usual, long least) => world.Limit(name, usual, least);
 
+    public TimeSpan Wait(TimeSpan usual) => world.ShortensWaits ? usual / 15 : usual;
+
     async Task<(Stream Stream, string Pin)> ITls.ConnectAsync(
         Stream stream,
         string serverName,

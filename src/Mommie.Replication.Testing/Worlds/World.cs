@@ -50,6 +50,9 @@ internal sealed class World : IDisposable
     /// <summary>Whether <see cref="Simulated.Limit"/> shrinks anything.</summary>
     public bool ShrinksLimits { get; init; }
 
+    /// <summary>Whether <see cref="Simulated.Wait"/> shortens anything.</summary>
+    public bool ShortensWaits { get; init; }
+
     public List<string> Lines { get; } = [];
 
     public List<Violation> Violations { get; } = [];

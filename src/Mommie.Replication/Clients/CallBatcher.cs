@@ -37,6 +37,10 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
     private readonly LinkedList<PendingCall> queue = [];
     private readonly Stack<BatchLane> idle = new(lanes.Reverse());
     private readonly HashSet<Batch> sent = [];
+
+    // Those in flight that have a call whose caller has given up.
+    private readonly HashSet<Batch> unsettled = [];
+    private volatile TaskCompletionSource? settled;
     private int running = lanes.Count;
     private bool isSweeping;
     private long queuedBytes;
@@ -47,8 +51,18 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
     // Set when the last lane has failed.
     private Exception? failure;
 
+    /// <summary>
+    /// Whether a call that was given up must have its final outcome before later ones are sent. Each lane then returns only once
+    /// its batch has been executed, or never will be.
+    /// </summary>
+    public bool Settles { get; init; }
+
+    /// <summary>Completes when the calls that have been given up so far are settled; null if they are.</summary>
+    public Task? Settling => settled?.Task;
+
     private bool IsBatchDue =>
         queue.Count > 0
+        && settled is null
         && (queuedBytes >= maxBatchBytes || (resuming == 0 && (inFlight <= LightLoad || queue.Count >= inFlight)));
 
     public static CallBatcher Over(IReadOnlyCollection<Lane> lanes, int maxBatchBytes) =>
@@ -154,6 +168,21 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
             {
                 Dequeue(node);
             }
+            else if (Settles && node.Value.Batch is { } batch && sent.Contains(batch) && unsettled.Add(batch))
+            {
+                settled ??= new(Tasks.Asynchronous);
+            }
+        }
+    }
+
+    private void Finish(Batch batch)
+    {
+        inFlight -= batch.Nodes.Count;
+        sent.Remove(batch);
+        if (unsettled.Remove(batch) && unsettled.Count == 0)
+        {
+            (var done, settled) = (settled!, null);
+            done.SetResult();
         }
     }
 
@@ -233,6 +262,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
             var batch = new Batch(lane, nodes, lastSeen);
             lastSeen = default;
             sent.Add(batch);
+            nodes.ForEach(node => node.Value.Batch = batch);
             return batch;
         }
     }
@@ -252,10 +282,9 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
                 }
             }
 
-            inFlight -= batch.Nodes.Count;
             Interlocked.Add(ref resuming, Math.Min(batch.Nodes.Count, result.Answers.Count));
             idle.Push(batch.Lane);
-            sent.Remove(batch);
+            Finish(batch);
         }
 
         // This thread resumes the last caller itself, which saves a lone call one wake-up.
@@ -279,8 +308,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
     {
         lock (gate)
         {
-            inFlight -= lost.Nodes.Count;
-            sent.Remove(lost);
+            Finish(lost);
             if (--running == 0)
             {
                 failure = cause;
@@ -304,6 +332,9 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
         public LinkedListNode<PendingCall> Node => field ??= new(this);
 
         public Answer Answer { get; set; }
+
+        /// <summary>The last batch that it was in. Guarded by the batcher's lock.</summary>
+        public Batch? Batch { get; set; }
 
         /// <summary>Whether it must not be queued again. Guarded by the batcher's lock.</summary>
         public bool IsWithdrawn { get; set; }

@@ -25,7 +25,7 @@ internal sealed class Delivery(Envelope envelope, int host, Func<bool> isAbandon
     public bool WasSent { get; private set; }
 
     /// <summary>The envelope, signed unless the epoch trusts its hosts to authenticate the caller.</summary>
-    public byte[] SealFor(Epoch epoch, SigningKey key)
+    public byte[] SealFor(Epoch epoch, SigningKey key, bool namesEpoch)
     {
         if (epoch.Configuration.TrustsHostsFor(envelope.Caller))
         {
@@ -33,7 +33,7 @@ internal sealed class Delivery(Envelope envelope, int host, Func<bool> isAbandon
         }
         else
         {
-            Envelope.Sign(bytes, Digest, key);
+            Envelope.Sign(bytes, Digest, key, namesEpoch ? epoch : null);
         }
 
         WasSent = true;
@@ -80,7 +80,8 @@ internal sealed class EpochRoute : IDisposable
     public IEnumerable<HostConnection> Connections =>
         gateways.Select(gateway => gateway.Admission?.Connection).OfType<HostConnection>();
 
-    public bool IsDenied => gateways.Count(gateway => gateway.IsDenied) >= Epoch.Witnesses;
+    /// <summary>Fewer hosts could be ones that have not yet executed the command that added the credential.</summary>
+    public bool IsDenied => gateways.Count(gateway => gateway.IsDenied) >= Epoch.Quorum;
 
     /// <summary>The final answer; null if the delivery was abandoned or the epoch has ended.</summary>
     public async Task<Answer?> SubmitAsync(Delivery delivery)
@@ -139,7 +140,8 @@ internal sealed class EpochRoute : IDisposable
 
     /// <summary>
     /// One host's answers to a batch of queries; null if they were abandoned or the epoch has ended. Under PBFT only this process's
-    /// own host is trusted. The status is <see cref="AnswerStatus.Outdated"/> if the queries have to be ordered instead.
+    /// own host is trusted. The status is <see cref="AnswerStatus.Outdated"/> if the queries have to be ordered instead, and
+    /// <see cref="AnswerStatus.Late"/> if the service's time has to be advanced first.
     /// </summary>
     public async Task<Answer?> QueryAsync(ReadOnlyMemory<byte> batch, HostChoice choice, Func<bool> isAbandoned)
     {
@@ -159,9 +161,16 @@ internal sealed class EpochRoute : IDisposable
             }
 
             var asking = AskAsync(host.Index, host.Admission.Connection, Request.Query, batch, Closing);
-            await Signal.WaitAsync(asking, TimeSpan.FromMilliseconds(patience), Closing);
+            do
+            {
+                await Signal.WaitAsync(asking, TimeSpan.FromMilliseconds(patience), Closing);
+            } while (!asking.IsCompleted && !isAbandoned() && await IsQueryingAsync(host, asking).NoContext());
+
             var answer = asking.IsCompleted ? (await asking.NoContext()).Answer : (Answer?)null;
-            if (answer?.Status is AnswerStatus.Ok or AnswerStatus.Outdated)
+            if (
+                answer?.Status is AnswerStatus.Ok or AnswerStatus.Outdated
+                || (answer?.Status == AnswerStatus.Late && Epoch.Witnesses > 1)
+            )
             {
                 ordersQueries = answer.Value.Status == AnswerStatus.Outdated;
                 choice.Answered(host.Index);
@@ -199,19 +208,31 @@ internal sealed class EpochRoute : IDisposable
         return admitted;
     }
 
+    // A slow query would block one replica after another, so the next host is asked only if this one is not running it.
+    private async Task<bool> IsQueryingAsync((int Index, Admission Admission) host, Task asking)
+    {
+        var progress = AskAsync(host.Index, host.Admission.Connection, Request.Progress, default, Closing);
+        await Signal.WaitAsync(Task.WhenAny(progress, asking), CheckPeriod, Closing);
+        return progress is { IsCompleted: true, Result.Answer.Status: AnswerStatus.Ok };
+    }
+
     // Returns the index of the gateway; null if none is connected.
     private int? Send(Delivery delivery, int first, List<Task<Reply>> pending, CancellationToken over)
     {
         var admitted = AdmittedFrom(first);
         if (
             admitted.Count < Epoch.Witnesses
-            || admitted.Find(host => host.Admission.HasLanes) is not (var index, { } gateway)
+            || admitted.Find(host => host.Admission.Services != Services.None) is not (var index, { } gateway)
         )
         {
             return null;
         }
 
-        pending.Add(AskAsync(index, gateway.Connection, Request.Submit, delivery.SealFor(Epoch, gateway.Key), over));
+        // One Byzantine host must not get a signature that another service would accept.
+        var namesEpoch = gateway.TakesNames || admitted.Count(host => host.Admission.TakesNames) >= Epoch.Witnesses;
+        pending.Add(
+            AskAsync(index, gateway.Connection, Request.Submit, delivery.SealFor(Epoch, gateway.Key, namesEpoch), over)
+        );
         foreach (var (other, voter) in admitted.Where(host => Epoch.Witnesses > 1 && host.Index != index))
         {
             pending.Add(AskAsync(other, voter.Connection, Request.Vouch, delivery.Digest, over));
@@ -292,25 +313,22 @@ internal sealed class EpochRoute : IDisposable
 
     private async Task<Admission?> GreetAsync(Gateway gateway, HostConnection connection)
     {
-        var (credential, text) = (owner.ReadCredential(), MemberKeys.HelloText(Epoch, gateway.Member.Name));
-        var hello = ServiceJson.Write(
-            new Hello(
-                credential.Name,
-                IsMember: false,
-                [.. credential.Keys.Select(key => key.Sign(Purpose.Hello, text))]
-            )
-        );
+        var credential = owner.ReadCredential();
+        var hello = Hello.Of(credential, Epoch, gateway.Member.Name);
         var answer = await connection.AskAsync(Request.Hello, hello, Closing).NoContext();
 
         // A host of an upgraded service may not yet have executed this caller's enrolment.
         gateway.IsDenied = answer.Status == AnswerStatus.Denied && !Epoch.Configuration.HasClientLanes;
         return
-            answer is { Status: AnswerStatus.Ok, Payload.Span: [var key, var hasLanes] } && key < credential.Keys.Count
-            ? new(connection, credential.Keys[key], hasLanes != 0)
+            answer is { Status: AnswerStatus.Ok, Payload.Span: [var key, var services] } && key < credential.Keys.Count
+            ? new(connection, credential.Keys[key], (Services)services)
             : null;
     }
 
-    private sealed record Admission(HostConnection Connection, SigningKey Key, bool HasLanes);
+    private sealed record Admission(HostConnection Connection, SigningKey Key, Services Services)
+    {
+        public bool TakesNames => Services.HasFlag(Services.NamedSignatures);
+    }
 
     private sealed record Gateway(Member Member, int Index)
     {

@@ -5,6 +5,7 @@ using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
+using Mommie.Replication.Sessions;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Nodes;
 using Mommie.Runtime.Modules.Platform;
@@ -18,6 +19,9 @@ namespace Mommie.Replication.Clients;
 /// </summary>
 internal sealed class ServiceConnection : IAsyncDisposable
 {
+    // The rest allows for clocks that differ a little.
+    private const long DeadlineMargin = ServiceClock.MaxReadLag + 50;
+
     // The limit of a timer.
     private static readonly TimeSpan LongestTimeout = TimeSpan.FromDays(49);
     private static readonly TimeSpan ProbePeriod = TimeSpan.FromSeconds(5);
@@ -184,18 +188,17 @@ internal sealed class ServiceConnection : IAsyncDisposable
         return await SendInSessionAsync(call, cancellation).NoContext();
     }
 
-    // A call is late only if this machine's clock was behind the service's, and is then sent again with a corrected deadline.
+    // The deadline comes a little early, since a read may see a time that lags. A call that is late before it was made by a clock
+    // behind the service's, and is sent again with a corrected deadline.
     private async Task<Answer> SendInSessionAsync(Call call, CancellationToken cancellation)
     {
-        var isBounded = timeout != Timeout.InfiniteTimeSpan;
-        call = isBounded ? call with { Deadline = Clock.Milliseconds + (long)timeout.TotalMilliseconds } : call;
-        for (
-            var left = timeout;
-            !isBounded || left >= TimeSpan.Zero;
-            left = TimeSpan.FromMilliseconds(call.Deadline - Clock.Milliseconds)
-        )
+        var (isBounded, start) = (timeout != Timeout.InfiniteTimeSpan, Clock.Milliseconds);
+        var allowed = (long)timeout.TotalMilliseconds;
+        call = isBounded ? call with { Deadline = start + allowed - Math.Min(DeadlineMargin, allowed / 4) } : call;
+        for (var left = timeout; !isBounded || Clock.Milliseconds <= call.Deadline; )
         {
             var answer = await sessions!.Batcher.SubmitAsync(call, left, cancellation).NoContext();
+            left = isBounded ? TimeSpan.FromMilliseconds(start + allowed - Clock.Milliseconds) : left;
             switch (answer.Status)
             {
                 case AnswerStatus.Expired:

@@ -24,6 +24,7 @@ internal sealed class SessionClient : IDisposable
     // A service's clock that lags by more is advanced before a session uses it.
     private static long MaxLagMilliseconds => SessionTable.IdleMilliseconds / 2;
 
+    private static readonly TimeSpan SettlingPoll = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan LanePause = TimeSpan.FromMilliseconds(20);
 
     private readonly LaneSet? lanes;
@@ -36,6 +37,9 @@ internal sealed class SessionClient : IDisposable
     private volatile bool isDisposed;
     private (long Executed, long ClockLead, long At) latest = (0, 0, long.MinValue / 2);
 
+    // The service's time in the last receipt, and when enough hosts were last asked to advance it.
+    private (long Time, long AskedAt) clock = (0, long.MinValue / 2);
+
     /// <param name="directory">The credential.</param>
     /// <param name="chain">The chain so far.</param>
     /// <param name="lanes">The protocol's clients of this process, which it needs in the first epoch of an upgraded service.</param>
@@ -47,16 +51,19 @@ internal sealed class SessionClient : IDisposable
         var (start, count) = ((int)(Entropy.Number() % (1 << 20)), 0);
         HostChoice NewChoice() => new(() => route!.HomeIndex, start + count++);
         var sessions = Enumerable.Range(0, SessionCount).Select(_ => new Session(NewChoice()));
-        var readers = Enumerable.Range(0, ReaderCount).Select(_ => NewChoice());
+        var readers = Enumerable.Range(0, ReaderCount).Select(_ => new Session(NewChoice()));
         OwnReplica = preferred;
         Queries = new(
-            [.. readers.Select(choice => (BatchLane)((batch, isAbandoned) => QueryAsync(choice, batch, isAbandoned)))],
+            [.. readers.Select(reader => (BatchLane)((batch, isAbandoned) => QueryAsync(reader, batch, isAbandoned)))],
             CallBatcher.BatchBytes(limits)
         );
         Batcher = new(
             [.. sessions.Select(session => (BatchLane)((batch, isAbandoned) => RunAsync(session, batch, isAbandoned)))],
             CallBatcher.BatchBytes(limits)
-        );
+        )
+        {
+            Settles = true,
+        };
         lock (gate)
         {
             route = new(this, chain.Head);
@@ -161,7 +168,7 @@ internal sealed class SessionClient : IDisposable
     {
         if (Clock.Milliseconds - Latest().At > FreshMilliseconds)
         {
-            var refresh = await RefreshAsync(session, isAbandoned).NoContext();
+            var refresh = await RefreshAsync(session, MaxLagMilliseconds, isAbandoned).NoContext();
             if (refresh?.Status != AnswerStatus.Ok)
             {
                 return refresh is null ? new(default, []) : ForAll(batch, AnswerStatus.Denied);
@@ -175,6 +182,11 @@ internal sealed class SessionClient : IDisposable
         var delivery = NewDelivery(session, calls, session.Choice.First, isAbandoned);
         var answer = await DeliverAsync(delivery).NoContext();
         Note(session, delivery, answer);
+        if (answer is null && delivery.WasSent)
+        {
+            await FenceAsync(session).NoContext();
+        }
+
         return answer switch
         {
             null => new(default, []),
@@ -184,41 +196,81 @@ internal sealed class SessionClient : IDisposable
         };
     }
 
-    private async Task<AnswerBatch> QueryAsync(HostChoice choice, CallBatch batch, Func<bool> isAbandoned)
+    // Once a later envelope of the session has been executed, the abandoned one never will be. If this one is refused as too old,
+    // so is the other, whose Since is no higher.
+    private async Task FenceAsync(Session session)
     {
-        var (bytes, answer) = (batch.Encode().Pages[0].Bytes, (Answer?)null);
+        var fence = NewDelivery(session, [Call.Of(CallKind.AskFormat)], session.Choice.First, () => false);
+        Note(session, fence, await DeliverAsync(fence).NoContext());
+    }
+
+    private async Task<AnswerBatch> QueryAsync(Session reader, CallBatch batch, Func<bool> isAbandoned)
+    {
+        for (var settling = Batcher.Settling; settling is { IsCompleted: false } && !isAbandoned(); )
+        {
+            await Signal.WaitAsync(settling, SettlingPoll, default);
+        }
+
+        var (bytes, answer, isAdvanced) = (batch.Encode().Pages[0].Bytes, (Answer?)null, false);
         while (answer is null && !isAbandoned())
         {
             ObjectDisposedException.ThrowIf(isDisposed, this);
-            answer = await route.QueryAsync(bytes, choice, isAbandoned).NoContext();
+            answer = await route.QueryAsync(bytes, reader.Choice, isAbandoned).NoContext();
+            if (answer?.Status is AnswerStatus.Late or AnswerStatus.Outdated && !isAdvanced)
+            {
+                await AdvanceAsync(reader, isAbandoned).NoContext();
+                (answer, isAdvanced) = (answer.Value.Status == AnswerStatus.Late ? null : answer, true);
+            }
         }
 
         var cursor = new ByteCursor(answer?.Payload ?? default);
-        return answer?.Status == AnswerStatus.Outdated
+        return answer?.Status is AnswerStatus.Late or AnswerStatus.Outdated
             ? ForAll(batch, AnswerStatus.Outdated)
             : new(default, Answer.ReadAll(ref cursor));
     }
 
-    private (long Executed, long ClockLead, long At) Latest()
+    // A query must see the deadlines pass of all calls that have timed out before it. Under PBFT its own host cannot ensure that.
+    private async Task AdvanceAsync(Session reader, Func<bool> isAbandoned)
     {
-        lock (gate)
+        var (now, (time, askedAt)) = (Clock.Milliseconds, Locked(() => clock));
+        if (
+            chain.Head.Witnesses > 1
+            && ServiceClock.Local - time > ServiceClock.MaxReadLag
+            && now - askedAt > ServiceClock.MaxReadLag
+        )
         {
-            return latest;
+            var answer = await RefreshAsync(reader, 0, isAbandoned).NoContext();
+            Locked(() =>
+                clock.AskedAt = answer?.Status == AnswerStatus.Ok ? Math.Max(clock.AskedAt, now) : clock.AskedAt
+            );
         }
     }
 
-    // An idle service's clock stands still until t + 1 correct hosts have stamped an envelope. Its jump would then evict the
-    // sessions that were used meanwhile, and fail their calls.
-    private async Task<Answer?> RefreshAsync(Session session, Func<bool> isAbandoned)
+    private (long Executed, long ClockLead, long At) Latest() => Locked(() => latest);
+
+    private T Locked<T>(Func<T> work)
     {
-        for (var (host, spare) = (session.Choice.First, 2 * chain.Head.Configuration.MaxByzantine); ; spare--)
+        lock (gate)
+        {
+            return work();
+        }
+    }
+
+    // An idle service's clock stands still until t + 1 correct hosts have stamped an envelope, which 2t + 1 hosts include. Before
+    // format 4 its jump would evict the sessions that were used meanwhile, and fail their calls.
+    private async Task<Answer?> RefreshAsync(Session session, long maxLag, Func<bool> isAbandoned)
+    {
+        var (least, asked) = (ServiceClock.Local - maxLag, new HashSet<int>());
+        for (var (host, spare) = (session.Choice.First, 2 * chain.Head.Members.Count); ; spare--)
         {
             var delivery = NewDelivery(session, [], host, isAbandoned);
             var answer = await DeliverAsync(delivery).NoContext();
             var isStale =
-                answer is { Status: AnswerStatus.Ok, Payload: var receipt }
-                && ServiceClock.Local - Receipt.Decode(receipt).Time > MaxLagMilliseconds;
-            if (!isStale || spare == 0)
+                answer is { Status: AnswerStatus.Ok, Payload: var receipt } && Receipt.Decode(receipt).Time < least;
+
+            // Where the lanes are the caller's own, they take the place of hosts.
+            asked.Add(UsesLanes ? spare : delivery.Host);
+            if (!isStale || spare == 0 || asked.Count > 2 * chain.Head.Configuration.MaxByzantine)
             {
                 Note(session, delivery, answer);
                 return answer;
@@ -261,6 +313,7 @@ internal sealed class SessionClient : IDisposable
                     Math.Max(0, time - ServiceClock.Local),
                     Math.Max(latest.At, delivery.Created)
                 );
+                clock.Time = time;
             }
         }
 
@@ -274,7 +327,7 @@ internal sealed class SessionClient : IDisposable
         try
         {
             var key = credential.KeyFor(current.Epoch.Configuration.Operator.Key) ?? credential.Keys[0];
-            var envelope = delivery.SealFor(current.Epoch, key).ToArray();
+            var envelope = delivery.SealFor(current.Epoch, key, namesEpoch: false).ToArray();
             Envelope.Stamp(envelope);
             var own =
                 lanes

@@ -23,6 +23,15 @@ internal struct ByteCursor(ReadOnlyMemory<byte> bytes)
 
     public Guid ReadGuid() => new(Read(16).Span);
 
+    /// <summary>Reads a count, and so many names with a number.</summary>
+    public void ReadNumbers(SortedDictionary<string, long> numbers)
+    {
+        for (var count = ReadInt32(); count > 0; count--)
+        {
+            numbers[ReadText()] = ReadInt64();
+        }
+    }
+
     private ReadOnlyMemory<byte> Read(int count)
     {
         if (count < 0 || count > rest.Length)
@@ -71,5 +80,18 @@ internal static class BufferWriting
     {
         buffer.WriteInt32(block.Length);
         buffer.WriteBytes(block);
+    }
+
+    public static void WriteText(this ArrayBufferWriter<byte> buffer, string text) =>
+        buffer.WriteBlock(Encoding.UTF8.GetBytes(text));
+
+    public static void WriteNumbers(this ArrayBufferWriter<byte> buffer, SortedDictionary<string, long> numbers)
+    {
+        buffer.WriteInt32(numbers.Count);
+        foreach (var (name, number) in numbers)
+        {
+            buffer.WriteText(name);
+            buffer.WriteInt64(number);
+        }
     }
 }

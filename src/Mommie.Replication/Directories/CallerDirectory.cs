@@ -31,7 +31,7 @@ internal sealed record CallerDirectory(string Location, string Name)
         // A host's own credential is valid only while it is a member.
         var latest = Latest(all)?.Head.Configuration;
         return all.OrderBy(caller =>
-                caller.Name == latest?.Operator.Name ? 2
+                latest?.FindOperator(caller.Name) is not null ? 2
                 : caller.IsHost ? 1
                 : 0
             )
@@ -40,10 +40,12 @@ internal sealed record CallerDirectory(string Location, string Name)
             .FirstOrDefault();
     }
 
-    /// <summary>The operator's credential; null if there is none, as before format 3.</summary>
+    /// <summary>An operator's credential; null if there is none, as before format 3.</summary>
     public static CallerDirectory? OfOperator(string root) =>
         All(root) is var all && Latest(all) is { } chain
-            ? all.Find(caller => caller.Name == chain.Head.Configuration.Operator.Name)
+            ? chain
+                .Head.Configuration.Operators.Select(known => all.Find(caller => caller.Name == known.Name))
+                .FirstOrDefault(found => found is not null)
             : null;
 
     /// <summary>Prepares the directory of a new caller, or gives an existing one a further key.</summary>

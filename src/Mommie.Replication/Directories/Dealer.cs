@@ -15,19 +15,39 @@ namespace Mommie.Replication.Directories;
 internal static class Dealer
 {
     /// <summary>If some host would get no lane, one failure could cut all callers off, so the service starts in format 2.</summary>
-    /// <returns>Null, or why nothing was made.</returns>
-    public static string? Create(Plan plan, string directory) =>
-        plan.ServiceFormat is not >= ServiceHeader.SessionFormat ? KeyDirectories.Create(plan, directory)
-        : ServiceProtocol.Clients(plan).Count < ServiceProtocol.Replicas(plan).Count
-            ? KeyDirectories.Create(plan with { ServiceFormat = CodecContext.ExactFormat }, directory)
-        : KeyDirectories.CreateWith(plan, directory, overwrite: false, Complete);
+    public static bool HasTooFewClients(Plan plan) =>
+        plan.ServiceFormat >= ServiceHeader.SessionFormat
+        && ServiceProtocol.Clients(plan).Count < ServiceProtocol.Replicas(plan).Count;
 
-    private static void Complete(Plan plan, string root)
+    /// <param name="plan">The plan.</param>
+    /// <param name="directory">Where the directories go.</param>
+    /// <param name="isHosted">
+    /// Whether the lanes' keys are only in the hosts' directories. Otherwise <c>mommie node</c> can run as those clients, and a holder
+    /// of their credentials can act as a host.
+    /// </param>
+    /// <returns>Null, or why nothing was made.</returns>
+    public static string? Create(Plan plan, string directory, bool isHosted) =>
+        plan.ServiceFormat is not >= ServiceHeader.SessionFormat ? KeyDirectories.Create(plan, directory)
+        : HasTooFewClients(plan)
+            ? KeyDirectories.Create(plan with { ServiceFormat = CodecContext.ExactFormat }, directory)
+        : KeyDirectories.CreateWith(
+            plan,
+            directory,
+            overwrite: false,
+            (named, root) => Complete(named, root, isHosted)
+        );
+
+    private static void Complete(Plan plan, string root, bool isHosted)
     {
         var (replicas, clients) = (ServiceProtocol.Replicas(plan), ServiceProtocol.Clients(plan));
         var members = replicas
             .Select((name, i) => DealReplica(plan, root, name, [.. clients.Where((_, k) => k % replicas.Count == i)]))
             .ToList();
+        foreach (var lane in isHosted ? clients : [])
+        {
+            Directory.Delete(Path.Combine(root, lane, KeyFiles.Secrets), recursive: true);
+        }
+
         var keys = replicas.Concat(clients).Select(name => DealCredential(root, name)).ToList();
         var callers = replicas.Concat(clients).Zip(keys, (name, key) => new Caller(name, key.Public)).ToList();
         var configuration = Configuration.First(

@@ -1,3 +1,5 @@
+using System.Globalization;
+using System.Text;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Network;
@@ -11,7 +13,25 @@ namespace Mommie.Replication.Directories;
 /// <summary>The directory of one epoch at a host.</summary>
 /// <param name="Location">Its path.</param>
 /// <param name="Proposal">Null for the first epoch.</param>
-internal sealed record EpochSlot(string Location, Proposal? Proposal);
+internal sealed record EpochSlot(string Location, Proposal? Proposal)
+{
+    private string VouchedPath => Path.Combine(Location, "vouched");
+
+    /// <summary>
+    /// Whether a replica that is at this step can be erased without waiting for the old epoch. Once it has vouched for a frozen state,
+    /// that epoch may be sealed on its word. Only a later step proves that there was a thaw instead.
+    /// </summary>
+    public bool IsDispensableAt(long step) =>
+        !File.Exists(VouchedPath)
+        || (
+            long.TryParse(File.ReadAllText(VouchedPath), CultureInfo.InvariantCulture, out var vouched)
+            && step > vouched
+        );
+
+    /// <summary>Must precede the replica's signature for a frozen state.</summary>
+    public void Vouch(long step) =>
+        Disk.Replace(VouchedPath, Encoding.ASCII.GetBytes(step.ToString(CultureInfo.InvariantCulture)));
+}
 
 /// <summary>
 /// A replica's directory. The first epoch's node is at its top, as a dealer wrote it, and each later one in a subdirectory.
@@ -140,8 +160,14 @@ internal sealed record HostDirectory(string Location, string Name)
         Array.ForEach(NodeFiles, name => Delete(Path.Combine(directory, name)));
     }
 
-    public void SaveAddress(string address) =>
-        ServiceJson.Save(PathOf(HostFile), new IdentityCard(Name, null, address, null));
+    /// <summary>It writes only a change, so that an epoch can be erased from a full disk.</summary>
+    public void SaveAddress(string address)
+    {
+        if (Address != address)
+        {
+            ServiceJson.Save(PathOf(HostFile), new IdentityCard(Name, null, address, null));
+        }
+    }
 
     /// <summary>The epochs that have not been retired, oldest first.</summary>
     public List<EpochSlot> Slots()
@@ -204,7 +230,7 @@ internal sealed record HostDirectory(string Location, string Name)
     public EpochSlot? Install(Proposal proposal)
     {
         if (
-            proposal.Epoch.Configuration.Find(Name)?.SigningKey is not { } key
+            proposal.Epoch.Configuration.Find(Name) is not { SigningKey: { } key, Lanes: var lanes }
             || ServiceJson.Load<CardSecrets>(CardPath(key)) is not { } secrets
         )
         {
@@ -214,12 +240,15 @@ internal sealed record HostDirectory(string Location, string Name)
         var target = Path.Combine(PathOf(KeyFiles.Epochs), proposal.Epoch.Tag);
         if (!Directory.Exists(target))
         {
-            Delete(target + Partial);
-            KeyDirectories.CreateDurably(Path.GetFullPath(target + Partial));
-            secrets.WriteDirectory(target + Partial, proposal);
-            ServiceJson.Save(Path.Combine(target + Partial, ProposalFile), proposal);
-            Array.ForEach(Directory.GetDirectories(target + Partial), Disk.SyncDirectory);
-            Directory.Move(target + Partial, target);
+            try
+            {
+                WriteEpoch(target + Partial, secrets, lanes, proposal);
+                Directory.Move(target + Partial, target);
+            }
+            finally
+            {
+                Delete(target + Partial);
+            }
         }
 
         Disk.SyncDirectory(PathOf(KeyFiles.Epochs));
@@ -231,7 +260,7 @@ internal sealed record HostDirectory(string Location, string Name)
     /// <summary>Points the tools at an epoch that has been chosen.</summary>
     public void MakeCurrent(Epoch epoch)
     {
-        Disk.Replace(PathOf(KeyFiles.CurrentEpoch), System.Text.Encoding.ASCII.GetBytes(epoch.Tag + "\n"));
+        Disk.Replace(PathOf(KeyFiles.CurrentEpoch), Encoding.ASCII.GetBytes(epoch.Tag + "\n"));
         Delete(PathOf(FrontDoor.Standby));
         Credential.DropOlder(Location, epoch.Configuration.Callers.LastOrDefault(caller => caller.Name == Name)?.Key);
     }
@@ -257,6 +286,29 @@ internal sealed record HostDirectory(string Location, string Name)
 
         await ShrinkAsync(slot.Location + Partial, hurry).NoContext();
         Delete(slot.Location + Partial);
+    }
+
+    private static void WriteEpoch(
+        string directory,
+        CardSecrets secrets,
+        IReadOnlyList<string> lanes,
+        Proposal proposal
+    )
+    {
+        Delete(directory);
+        KeyDirectories.CreateDurably(Path.GetFullPath(directory));
+        secrets.WriteDirectory(directory, proposal);
+        foreach (var lane in lanes)
+        {
+            KeyDirectories.WriteFile(
+                Path.Combine(directory, Lanes, lane, WatermarkFiles.KeyName),
+                secrets.WatermarkKey(lane),
+                isSecret: true
+            );
+        }
+
+        ServiceJson.Save(Path.Combine(directory, ProposalFile), proposal);
+        Array.ForEach(Directory.GetDirectories(directory, "*", SearchOption.AllDirectories), Disk.SyncDirectory);
     }
 
     // Freeing a whole state at once would stall the file system's journal, and with it the flushes of the next epoch.

@@ -38,7 +38,8 @@ internal sealed record ReplicaFiles(string Directory)
         Write("latest-format", [format]);
     }
 
-    public void Skip(long position) => Write("skipped", [.. Skipped.Append(position).Distinct().Order()]);
+    public void SetSkipped(long position, bool isSkipped) =>
+        Write("skipped", [.. (isSkipped ? Skipped.Union([position]) : Skipped.Except([position])).Order()]);
 
     public void MarkDiverged(string reason) => Disk.Replace(DivergedPath, Encoding.UTF8.GetBytes(reason + "\n"));
 

@@ -18,6 +18,12 @@ public sealed record ReplicationOptions
     /// </summary>
     public IReadOnlyList<string> Clients { get; init; } = [];
 
+    /// <summary>
+    /// HOST:PORT at which the replica listens, such as <c>[::]:7101</c>; by default, its address in the keys. Set it where that
+    /// name may not resolve to this machine at the start, as in a container.
+    /// </summary>
+    public string? Listen { get; init; }
+
     /// <summary>How long a call waits for its answer. More than 49 days means for ever.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(10);
 

@@ -39,7 +39,18 @@ public static class ServiceKeys
             .Zip(Expand(addresses.Count > 0 ? addresses : [DefaultAddress], replicas.Count))
             .ToDictionary();
         var principals = plan.Principals.Select(p => p with { Address = assigned.GetValueOrDefault(p.Name) });
-        if (Dealer.Create(plan with { Principals = [.. principals], ServiceFormat = format }, directory) is { } problem)
+        if (
+            Dealer.Create(
+                plan with
+                {
+                    Principals = [.. principals],
+                    ServiceFormat = format,
+                },
+                directory,
+                isHosted: true
+            ) is
+            { } problem
+        )
         {
             throw new SettingException(problem);
         }

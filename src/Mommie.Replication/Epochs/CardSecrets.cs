@@ -13,7 +13,14 @@ namespace Mommie.Replication.Epochs;
 /// <param name="Name">The replica.</param>
 /// <param name="Lanes">Its lanes.</param>
 /// <param name="Plan">The plan of the next epoch.</param>
-internal sealed record CardRequest(string Predecessor, string Name, IReadOnlyList<string> Lanes, string Plan);
+/// <param name="StateBytes">The size of the state that the host must find room for.</param>
+internal sealed record CardRequest(
+    string Predecessor,
+    string Name,
+    IReadOnlyList<string> Lanes,
+    string Plan,
+    long StateBytes = 0
+);
 
 /// <summary>A card with its private keys, which never leave their host.</summary>
 internal sealed record CardSecrets(
@@ -93,6 +100,14 @@ internal sealed record CardSecrets(
             : "a key is invalid";
     }
 
+    /// <summary>
+    /// The file with the key under which a principal issues watermarks. It follows from the card, so a replica that starts its epoch
+    /// a second time, from a copy of the card, recognises the watermarks of the first start and stops.
+    /// </summary>
+    public string WatermarkKey(string principal) =>
+        Convert.ToBase64String(HMACSHA256.HashData(Agreement, Encoding.UTF8.GetBytes($"mommie watermark {principal}")))
+        + "\n";
+
     /// <summary>Writes the directory from which the replica and its lanes start.</summary>
     public void WriteDirectory(string directory, Proposal proposal)
     {
@@ -109,6 +124,7 @@ internal sealed record CardSecrets(
 
         Write("", KeyFiles.Plan, Blueprint.TextOf(plan));
         Write(KeyFiles.Secrets, MemberKeys.FileName, Encoding.UTF8.GetString(ServiceJson.Write(Member)));
+        Write(KeyFiles.Secrets, WatermarkFiles.KeyName, WatermarkKey(Card.Name));
         foreach (var (key, material) in KeysOf(plan, cards, epoch))
         {
             var isSecret = material.Secret is not null;

@@ -7,7 +7,7 @@ namespace Mommie.Replication.Epochs;
 /// <summary>A replica of one epoch.</summary>
 /// <param name="Name">Its name.</param>
 /// <param name="Address">Where its host listens.</param>
-/// <param name="SigningKey">Signs its facts; null if it was down when an older service was upgraded.</param>
+/// <param name="SigningKey">Signs its facts. It is null for a vacant seat: the member was down when the epoch got its keys.</param>
 /// <param name="TlsPin">The hash of the key with which its host serves TLS.</param>
 /// <param name="Lanes">The protocol's clients that its host runs.</param>
 internal sealed record Member(
@@ -20,6 +20,9 @@ internal sealed record Member(
 
 /// <summary>A credential; a null key revokes it.</summary>
 internal sealed record Caller(string Name, byte[]? Key);
+
+/// <summary>Credentials that an ordered command adds, replaces or revokes.</summary>
+internal sealed record CallerChange(IReadOnlyList<Caller> Callers);
 
 /// <summary>What everybody needs to know of an epoch. It is public, and the chain keeps it for ever.</summary>
 internal sealed record Configuration
@@ -47,6 +50,10 @@ internal sealed record Configuration
     /// <summary>The caller that may back up and upgrade the service, and signs the next configuration.</summary>
     public required Caller Operator { get; init; }
 
+    /// <summary>Others with the same rights, from service format 4 on.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<Caller>? MoreOperators { get; init; }
+
     /// <summary>The credentials that change when the epoch opens.</summary>
     public required IReadOnlyList<Caller> Callers { get; init; }
 
@@ -56,6 +63,16 @@ internal sealed record Configuration
     /// <summary>Whether this is an upgraded older service, whose callers run the protocol's clients themselves.</summary>
     [JsonIgnore]
     public bool HasClientLanes => Members.All(member => member.Lanes.Count == 0);
+
+    [JsonIgnore]
+    public IReadOnlyList<Caller> Operators => [Operator, .. MoreOperators ?? []];
+
+    /// <summary>The members whose seats are not vacant.</summary>
+    [JsonIgnore]
+    public IEnumerable<Member> Seated => Members.Where(member => member.SigningKey is not null);
+
+    /// <summary>How many of so many members must be up to order a command.</summary>
+    public static int QuorumOf(int members, int maxByzantine) => Math.Max((members / 2) + 1, (2 * maxByzantine) + 1);
 
     /// <summary>The configuration of an epoch whose keys a dealer has made.</summary>
     public static Configuration First(
@@ -80,7 +97,13 @@ internal sealed record Configuration
         };
 
     /// <summary>Whether a host's word replaces the signature on a caller's envelopes, which every replica would have to verify.</summary>
-    public bool TrustsHostsFor(string caller) => MaxByzantine == 0 && !HasClientLanes && caller != Operator.Name;
+    public bool TrustsHostsFor(string caller) => MaxByzantine == 0 && !HasClientLanes && FindOperator(caller) is null;
+
+    public Caller? FindOperator(string name) =>
+        name == Operator.Name ? Operator : MoreOperators?.FirstOrDefault(other => other.Name == name);
+
+    public bool IsSignedByOperator(Purpose purpose, byte[] text, byte[] signature) =>
+        Operators.Any(signer => SigningKey.Verify(signer.Key, purpose, text, signature));
 
     public Member? Find(string name) => Members.FirstOrDefault(member => member.Name == name);
 }
@@ -128,6 +151,10 @@ internal sealed class Epoch
     [JsonIgnore]
     public int Witnesses => Configuration.MaxByzantine + 1;
 
+    /// <inheritdoc cref="Configuration.QuorumOf"/>
+    [JsonIgnore]
+    public int Quorum => Configuration.QuorumOf(Members.Count, Configuration.MaxByzantine);
+
     public static Epoch Sign(Configuration configuration, SigningKey key)
     {
         var text = ServiceJson.Write(configuration);
@@ -136,9 +163,9 @@ internal sealed class Epoch
 
     public static string HashOf(ReadOnlySpan<byte> text) => Convert.ToHexStringLower(SHA256.HashData(text));
 
-    /// <summary>Whether the operator of <paramref name="predecessor"/> has signed this as its successor.</summary>
+    /// <summary>Whether an operator of <paramref name="predecessor"/> has signed this as its successor.</summary>
     public bool Follows(Epoch predecessor) =>
         Configuration.Predecessor == predecessor.Id
         && Number == predecessor.Number + 1
-        && SigningKey.Verify(predecessor.Configuration.Operator.Key, Purpose.Configuration, Text, Signature);
+        && predecessor.Configuration.IsSignedByOperator(Purpose.Configuration, Text, Signature);
 }

@@ -1,4 +1,5 @@
 using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Replication.Epochs;
@@ -32,16 +33,10 @@ internal sealed record Credential(string Name, IReadOnlyList<SigningKey> Keys)
     {
         if (Read(directory) is null)
         {
-            var fresh = Path.Combine(directory, $"{FileName}.{Guid.NewGuid():N}");
-            ServiceJson.Save(fresh, new CredentialFile(name, [SigningKey.NewSeed()]));
-            try
+            using var turn = Disk.WaitForLock(Path.Combine(directory, FileName + ".lock"));
+            if (Read(directory) is null)
             {
-                File.Move(fresh, Path.Combine(directory, FileName), overwrite: false);
-                Runtime.Modules.Logs.Disk.SyncDirectory(directory);
-            }
-            catch (IOException) when (Read(directory) is not null)
-            {
-                File.Delete(fresh);
+                ServiceJson.Save(Path.Combine(directory, FileName), new CredentialFile(name, [SigningKey.NewSeed()]));
             }
         }
 

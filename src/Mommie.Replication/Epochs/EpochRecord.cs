@@ -97,7 +97,8 @@ internal sealed record EpochRecord(
 /// <param name="Step">See <see cref="Departure.Step"/>.</param>
 /// <param name="Thaws">See <see cref="Departure.Thaws"/>.</param>
 /// <param name="Bytes">The size of the pinned state.</param>
-/// <param name="Callers">All credentials but the operator's.</param>
+/// <param name="Callers">All credentials but the operators'.</param>
+/// <param name="Revoked">The names of those that ordered commands have revoked; null before format 4.</param>
 internal sealed record HandoverProgress(
     string Epoch,
     long Serial,
@@ -105,5 +106,6 @@ internal sealed record HandoverProgress(
     long Step,
     int Thaws,
     long Bytes,
-    IReadOnlyList<Caller> Callers
+    IReadOnlyList<Caller> Callers,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Revoked = null
 );

@@ -40,7 +40,27 @@ internal sealed record Fact(FactKind Kind, string Epoch, string Successor, long 
 }
 
 /// <summary>One replica's signature of a fact.</summary>
-internal sealed record Vote(string Signer, byte[] Signature);
+internal sealed class Vote(string signer, byte[] signature)
+{
+    // A host looks at the same votes in every step of its mover.
+    private volatile Verdict? verdict;
+
+    public string Signer => signer;
+
+    public byte[] Signature => signature;
+
+    public bool IsValid(Fact fact, byte[]? key)
+    {
+        if (verdict is not { } known || known.Fact != fact || known.Key != key)
+        {
+            verdict = known = new(fact, key, SigningKey.Verify(key, Purpose.Fact, fact.Encode(), Signature));
+        }
+
+        return known.IsValid;
+    }
+
+    private sealed record Verdict(Fact Fact, byte[]? Key, bool IsValid);
+}
 
 /// <summary>A fact with signatures. It is valid once they include an honest replica's.</summary>
 internal sealed record Certificate(Fact Fact, IReadOnlyList<Vote> Votes)
@@ -63,16 +83,16 @@ internal sealed record Certificate(Fact Fact, IReadOnlyList<Vote> Votes)
         && Votes.Count == signers.Witnesses
         && ValidVotes(Fact, Votes, signers).Count() == signers.Witnesses;
 
-    private static IEnumerable<Vote> ValidVotes(Fact fact, IEnumerable<Vote?> votes, Epoch signers) =>
+    /// <summary>Whether every member that has a key has signed it.</summary>
+    public bool IsUnanimous(Epoch signers) =>
+        Fact.Epoch == signers.Id
+        && Votes.Count >= signers.Witnesses
+        && Votes.Count == signers.Configuration.Seated.Count()
+        && ValidVotes(Fact, Votes, signers).Count() == Votes.Count;
+
+    public static IEnumerable<Vote> ValidVotes(Fact fact, IEnumerable<Vote?> votes, Epoch signers) =>
         votes
             .OfType<Vote>()
-            .Where(vote =>
-                SigningKey.Verify(
-                    signers.Configuration.Find(vote.Signer)?.SigningKey,
-                    Purpose.Fact,
-                    fact.Encode(),
-                    vote.Signature
-                )
-            )
+            .Where(vote => vote.IsValid(fact, signers.Configuration.Find(vote.Signer)?.SigningKey))
             .DistinctBy(vote => vote.Signer);
 }

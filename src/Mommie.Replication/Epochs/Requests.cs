@@ -3,7 +3,7 @@ namespace Mommie.Replication.Epochs;
 /// <summary>What a replica's host is asked over TLS. The server name of the connection selects the epoch.</summary>
 internal enum Request : byte
 {
-    /// <summary>A <see cref="Epochs.Hello"/>. Answer: the index of the valid signature, and whether the host has lanes.</summary>
+    /// <summary>A <see cref="Epochs.Hello"/>. Answer: the index of the valid signature, and <see cref="Services"/>.</summary>
     Hello,
 
     /// <summary>An envelope, from an admitted caller. Answer: the replicas'.</summary>
@@ -35,19 +35,98 @@ internal enum Request : byte
 
     /// <summary>A <see cref="Messages.CallBatch"/> of queries, from an admitted caller. Answer: this replica's answers.</summary>
     Query,
+
+    /// <summary>Answer: <c>Ok</c> if the replica has begun to run queries of this connection, and has not answered them yet.</summary>
+    Progress,
+
+    /// <summary>A <see cref="Epochs.Hello"/> of any caller. Answer: a <see cref="HostReport"/>.</summary>
+    Report,
+
+    /// <summary>A <see cref="Epochs.Hello"/> of an operator. Answer: the name of the next leader, if one has taken over.</summary>
+    Transfer,
+}
+
+/// <summary>What a host offers a caller. Those of format 3 take any other value than none for <see cref="Lanes"/>.</summary>
+[Flags]
+internal enum Services : byte
+{
+    None = 0,
+    Lanes = 1,
+
+    /// <summary>The replicas accept signatures that name the epoch.</summary>
+    NamedSignatures = 2,
 }
 
 /// <summary>Authenticates a connection.</summary>
 /// <param name="Name">A caller, or a member of the proposed successor.</param>
 /// <param name="IsMember">Which of the two.</param>
 /// <param name="Signatures">Of <see cref="MemberKeys.HelloText"/>, one for each key.</param>
-internal sealed record Hello(string Name, bool IsMember, IReadOnlyList<byte[]> Signatures);
+internal sealed record Hello(string Name, bool IsMember, IReadOnlyList<byte[]> Signatures)
+{
+    public static byte[] Of(Credential credential, Epoch epoch, string host)
+    {
+        var text = MemberKeys.HelloText(epoch, host);
+        return ServiceJson.Write(
+            new Hello(
+                credential.Name,
+                IsMember: false,
+                [.. credential.Keys.Select(key => key.Sign(Purpose.Hello, text))]
+            )
+        );
+    }
+}
 
 /// <summary>What a host tells anybody. Only its facts are signed, and only those are relied on for safety.</summary>
 /// <param name="Number">The number of the latest epoch in its chain.</param>
 /// <param name="Epochs">The ids of the epochs in which it runs a replica.</param>
 /// <param name="Facts">Each with its own vote.</param>
-internal sealed record HostStatus(int Number, IReadOnlyList<string> Epochs, IReadOnlyList<Certificate> Facts);
+/// <param name="Hitches">What keeps it from being ready in proposed epochs; null from a host of format 3.</param>
+internal sealed record HostStatus(
+    int Number,
+    IReadOnlyList<string> Epochs,
+    IReadOnlyList<Certificate> Facts,
+    IReadOnlyList<Hitch>? Hitches = null
+);
+
+/// <summary>Why a member is not ready for a proposed epoch. Anybody can read it, so it holds no path or exception message.</summary>
+/// <param name="Epoch">The id of that epoch.</param>
+/// <param name="Reason">A sentence without its subject, such as "is not connected to r2".</param>
+/// <param name="IsFinal">Whether the member has given up.</param>
+internal sealed record Hitch(string Epoch, string Reason, bool IsFinal);
+
+/// <summary>How one host sees the service. It is not ordered, so it is there without a quorum too.</summary>
+/// <param name="Leader">The replica that it follows.</param>
+/// <param name="Position">How many batches its replica has executed.</param>
+/// <param name="Peers">The replicas that it has just heard from.</param>
+/// <param name="Clock">Its wall clock, in Unix milliseconds.</param>
+/// <param name="Format">The service format.</param>
+/// <param name="StateBytes">The size of its last snapshot.</param>
+/// <param name="FreeBytes">The space on its disk.</param>
+/// <param name="Callers">The credentials, but for the operators'.</param>
+/// <param name="Handover">Null if no successor is proposed.</param>
+internal sealed record HostReport(
+    string? Leader,
+    long Position,
+    IReadOnlyList<string> Peers,
+    long Clock,
+    int Format,
+    long StateBytes,
+    long FreeBytes,
+    IReadOnlyList<string> Callers,
+    HandoverReport? Handover
+);
+
+/// <summary>A handover as a member of the old epoch sees it.</summary>
+/// <param name="Phase">That of the old epoch.</param>
+/// <param name="Step">See <see cref="Departure.Step"/>.</param>
+/// <param name="Members">Those of the successor.</param>
+/// <param name="Waiting">What it waits for.</param>
+internal sealed record HandoverReport(
+    Phase Phase,
+    long Step,
+    IReadOnlyList<string> Members,
+    IReadOnlyList<string> Waiting
+);
 
 /// <summary>Links of the chain, and perhaps an epoch that the receiver has made a card for.</summary>
 internal sealed record Introduction(IReadOnlyList<ChainLink> Links, Proposal? Proposal = null);

@@ -15,6 +15,7 @@ namespace Mommie.Replication.Epochs;
     UseStringEnumConverter = true
 )]
 [JsonSerializable(typeof(Blueprint))]
+[JsonSerializable(typeof(CallerChange))]
 [JsonSerializable(typeof(CardRequest))]
 [JsonSerializable(typeof(CardSecrets))]
 [JsonSerializable(typeof(Chain))]
@@ -25,6 +26,7 @@ namespace Mommie.Replication.Epochs;
 [JsonSerializable(typeof(EpochRecord))]
 [JsonSerializable(typeof(HandoverProgress))]
 [JsonSerializable(typeof(Hello))]
+[JsonSerializable(typeof(HostReport))]
 [JsonSerializable(typeof(HostStatus))]
 [JsonSerializable(typeof(IdentityCard))]
 [JsonSerializable(typeof(Introduction))]

@@ -12,6 +12,9 @@ internal enum Purpose
     Fact,
     Call,
     Hello,
+
+    /// <summary>A call that names its epoch, and so its service.</summary>
+    EpochCall,
 }
 
 /// <summary>An Ed25519 key of a replica, a caller or the operator. Thread-safe.</summary>

@@ -32,6 +32,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     );
 
     private readonly DivergenceDetector reports = new(node, logger);
+    private readonly int formatOfKeys = machine.Format;
     private bool isClosed;
     private PinnedSnapshot? pinned;
 
@@ -49,6 +50,9 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     /// <summary>How many batches have been executed.</summary>
     public long Position { get; private set; }
 
+    /// <summary>The size of the last snapshot that was taken or restored.</summary>
+    public long Bytes { get; private set; }
+
     /// <summary>Null before format 3.</summary>
     public EpochState? Epoch { get; private set; }
 
@@ -65,11 +69,17 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
 
     private bool IsVerifying => machine.Format == CodecContext.LatestFormat;
 
-    /// <summary>Enters format 3, with no sessions.</summary>
+    bool IPortableState.NeedsUnanimity => Sessions.IsFormat4;
+
+    /// <summary>Begins an epoch, with no sessions.</summary>
     public void Begin(EpochRecord? record)
     {
         (Epoch, Sessions) = (record is null ? null : new(record), new());
-        Sessions.Admit(record?.Phase == Phase.Serving ? record.Own.Configuration.Callers : []);
+        if (record?.Phase == Phase.Serving)
+        {
+            Sessions.Callers = Sessions.Callers.With(record.Own.Configuration.Callers);
+            RaiseSessions(hasOldCallers: formatOfKeys < CodecContext.LatestFormat);
+        }
     }
 
     public PagedValue Execute(string client, PagedValue op)
@@ -87,7 +97,9 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     public PagedValue Snapshot()
     {
         LoadOrigin();
-        return Capture(Epoch?.Snapshot() ?? []);
+        var snapshot = Capture(Epoch?.Snapshot() ?? []);
+        Bytes = snapshot.Length;
+        return snapshot;
     }
 
     public void Restore(PagedValue snapshot)
@@ -95,6 +107,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         var parts = ServiceSnapshot.Split(snapshot);
         (Origin, rehearsed, Epoch) = (null, null, parts.Sessions is null ? null : EpochState.Restore(parts.Epoch));
         RestoreLibrary(parts);
+        Bytes = snapshot.Length;
         if (Epoch?.Staged is null)
         {
             RestoreMachine(parts);
@@ -140,7 +153,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
 
         RestoreLibrary(parts);
         (Position, rehearsed) = (Position + staged, null);
-        Sessions.Admit(configuration.Callers);
+        Sessions.Callers = Sessions.Callers.HandOver(configuration);
         Sessions.Clock.HandOver(configuration);
     }
 
@@ -374,10 +387,19 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         if (machine.Format < target)
         {
             machine.RaiseFormat(target);
+            RaiseSessions(hasOldCallers: true);
             ReplicationLog.FormatRaised(logger, node, machine.Format, Position);
         }
 
         return Answer.Ok();
+    }
+
+    private void RaiseSessions(bool hasOldCallers)
+    {
+        if (IsVerifying && Epoch?.Record.Own.Configuration is { } configuration)
+        {
+            Sessions.EnterFormat4(hasOldCallers ? Sessions.Callers.All.Append(configuration.Operator) : []);
+        }
     }
 
     private Answer Adopt(Call call)

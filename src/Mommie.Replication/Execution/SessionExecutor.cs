@@ -56,6 +56,8 @@ internal sealed class SessionExecutor(
         {
             (CallKind.Session or CallKind.Attested, _) => Deferral ?? Open(call),
             (CallKind.Tick, sizeof(long)) => Tick(call.Payload.Span),
+            (CallKind.Rewind, sizeof(long)) when Sessions.Clock.IsMonotonic(Configuration) => Deferral
+                ?? Rewind(call.Payload.Span),
             (CallKind.Barrier, 0) => Answer.Ok(Call.Of(default, application.Position).Payload),
             (CallKind.Certificate, _) => With<Certificate>(call, Present),
             (CallKind.Import, sizeof(long)) => Import(
@@ -90,13 +92,13 @@ internal sealed class SessionExecutor(
         }
 
         var digest = call.Kind == CallKind.Session ? Envelope.DigestOf(encoded.Span) : null;
-        var isOperator = envelope.Caller == Configuration.Operator.Name;
-        var key = isOperator ? Configuration.Operator.Key : Sessions.Callers.GetValueOrDefault(envelope.Caller);
+        var isOperator = Configuration.FindOperator(envelope.Caller) is not null;
+        var key = Sessions.Callers.KeyOf(envelope.Caller, Configuration);
         var isAuthentic = digest is null
             ? Configuration.TrustsHostsFor(envelope.Caller)
                 && Configuration.Members.Any(member => member.Lanes.Contains(lane))
                 && Envelope.NamesKey(encoded.Span, key)
-            : Envelope.IsSignedBy(encoded.Span, digest, key);
+            : IsSigned(encoded.Span, digest, envelope.Caller, key);
         if (!isAuthentic)
         {
             return new(AnswerStatus.Denied, default);
@@ -115,6 +117,13 @@ internal sealed class SessionExecutor(
         return answer;
     }
 
+    private bool IsSigned(ReadOnlySpan<byte> encoded, byte[] digest, string caller, byte[]? key) =>
+        (Sessions.IsFormat4 && Envelope.IsSignedBy(encoded, digest, key, epoch.Record.Own))
+        || (
+            (!Sessions.IsFormat4 || Sessions.Callers.IsOld(caller, key))
+            && Envelope.IsSignedBy(encoded, digest, key, null)
+        );
+
     private Answer? Intercept(bool isOperator, Call call) =>
         call.Kind switch
         {
@@ -123,6 +132,7 @@ internal sealed class SessionExecutor(
             CallKind.Propose when isOperator => With<Proposal>(call, epoch.Propose),
             CallKind.Abandon when isOperator => Abandon(),
             CallKind.Describe when isOperator => Describe(),
+            CallKind.Admit when isOperator && Sessions.IsFormat4 => With<CallerChange>(call, Admit),
             _ => null,
         };
 
@@ -135,6 +145,23 @@ internal sealed class SessionExecutor(
             Sessions.Clock.Tick(lane, BinaryPrimitives.ReadInt64LittleEndian(clock), Configuration);
         }
 
+        return Answer.Ok();
+    }
+
+    private Answer Rewind(ReadOnlySpan<byte> clock)
+    {
+        Sessions.Clock.Rewind(lane, BinaryPrimitives.ReadInt64LittleEndian(clock), Configuration);
+        return Answer.Ok();
+    }
+
+    private Answer Admit(CallerChange change)
+    {
+        if (change.Callers.Any(caller => caller is null || Configuration.FindOperator(caller.Name) is not null))
+        {
+            return Answer.Reject("an operator changes only by a handover");
+        }
+
+        Sessions.Callers = Sessions.Callers.Ordered(change.Callers);
         return Answer.Ok();
     }
 
@@ -165,7 +192,8 @@ internal sealed class SessionExecutor(
                 return new(AnswerStatus.Retry, default);
             }
 
-            Sessions.Admit(Deferral is null ? [new(lane, call.Payload.ToArray())] : []);
+            Caller[] enrolled = Deferral is null ? [new(lane, call.Payload.ToArray())] : [];
+            Sessions.Callers = Sessions.Callers.With(enrolled).WithOld(Sessions.IsFormat4 ? enrolled : []);
         }
 
         return Answer.Ok(ServiceJson.Write(epoch.Record.Own));
@@ -187,7 +215,8 @@ internal sealed class SessionExecutor(
             departure?.Step ?? 0,
             departure?.Thaws ?? 0,
             epoch.Pinned?.Length ?? 0,
-            [.. Sessions.Callers.Select(caller => new Caller(caller.Key, caller.Value))]
+            [.. Sessions.Callers.All],
+            Sessions.IsFormat4 ? [.. Sessions.Callers.Revoked] : null
         );
         return Answer.Ok(ServiceJson.Write(progress));
     }

@@ -9,6 +9,9 @@ namespace Mommie.Replication.Handovers;
 /// <summary>The state that a handover moves.</summary>
 internal interface IPortableState
 {
+    /// <summary>Whether each step needs every member of the successor, as in format 4, and not only an honest one.</summary>
+    bool NeedsUnanimity { get; }
+
     PagedValue Export();
 
     /// <summary>Throws if this build cannot run the state. It changes nothing that a snapshot of a staging epoch holds.</summary>
@@ -164,7 +167,10 @@ internal sealed class EpochState(EpochRecord initial)
             return;
         }
 
-        if (fact.Kind == FactKind.Loaded && certificate.IsValid(successor))
+        if (
+            fact.Kind == FactKind.Loaded
+            && (state.NeedsUnanimity ? certificate.IsUnanimous(successor) : certificate.IsValid(successor))
+        )
         {
             if (isFrozen)
             {

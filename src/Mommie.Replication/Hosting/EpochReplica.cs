@@ -22,6 +22,8 @@ internal sealed class EpochReplica : IAsyncDisposable
     private static readonly TimeSpan CopyTime = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan ThrottleTime = TimeSpan.FromSeconds(5);
 
+    private static readonly Task<Answer> Done = Task.FromResult(Answer.Ok());
+
     private readonly CancellationTokenSource stopping = new();
     private readonly string name;
     private readonly ServiceProtocol protocol;
@@ -29,6 +31,7 @@ internal sealed class EpochReplica : IAsyncDisposable
     private (EpochRecord? Record, bool IsStalled, IReadOnlyList<Certificate> Facts) signed = (null, false, []);
     private MemberKeys? keys;
     private long ticked;
+    private volatile Advance? advance;
 
     /// <exception cref="Runtime.Nodes.SettingException">The directory or the state machine cannot be used.</exception>
     public EpochReplica(ReplicaHost host, EpochSlot slot, FrontDoor door)
@@ -107,6 +110,9 @@ internal sealed class EpochReplica : IAsyncDisposable
     /// <summary>The old hosts that have failed to supply a chunk, which are asked last.</summary>
     public ConcurrentDictionary<string, bool> FailedSources { get; } = new();
 
+    /// <summary>The step of a handover at which its host sees no point in waiting any longer.</summary>
+    public (long Serial, long Step)? Hopeless { get; set; }
+
     /// <summary>Whether its program has leadership transfer.</summary>
     public bool CanTransfer => protocol.Transfer is not null;
 
@@ -128,13 +134,20 @@ internal sealed class EpochReplica : IAsyncDisposable
         var patience = record is { Phase: Phase.Frozen, Departure.Thaws: var thaws }
             ? FreezeTime * (1 << thaws)
             : CopyTime;
-        var isStalled = record?.Departure is not null && View.StepAge > patience;
+        var isStalled =
+            record?.Departure is { } departure
+            && (View.StepAge > patience || Hopeless == (record.Serial, departure.Step));
         if (
             record is not null
             && Keys is { } own
             && (!ReferenceEquals(record, signed.Record) || isStalled != signed.IsStalled)
         )
         {
+            if (record.Arrival is { IsLoaded: true, Target: { Kind: FactKind.Frozen, Step: var step } })
+            {
+                Slot.Vouch(step);
+            }
+
             var facts = record
                 .Facts(isStalled)
                 .Select(fact => new Certificate(fact, [new(name, own.Signing.Sign(Purpose.Fact, fact.Encode()))]));
@@ -167,40 +180,42 @@ internal sealed class EpochReplica : IAsyncDisposable
 
     /// <summary>
     /// Runs queries at this replica, after a round of reads or, under PBFT, a barrier. The answer is
-    /// <see cref="AnswerStatus.Outdated"/> if they have to be ordered instead.
+    /// <see cref="AnswerStatus.Outdated"/> if they have to be ordered instead. It is <see cref="AnswerStatus.Late"/> if the
+    /// service's time lags, and this host cannot advance it alone.
     /// </summary>
-    public async Task<Answer> QueryAsync(List<Call> queries, CancellationToken cancellation)
+    public async Task<Answer> QueryAsync(PendingRead read, CancellationToken cancellation)
     {
-        long? position = null;
-        if (protocol.Read is null)
+        // A follower of RaftService would wait for the next heartbeat to reach a barrier.
+        if (protocol.Read is null && (protocol.Family == ReplicationProtocol.Raft || Lanes is null))
         {
-            // A follower of RaftService would wait for the next heartbeat to reach a barrier.
-            if (protocol.Family == ReplicationProtocol.Raft || Lanes is null)
-            {
-                return new(AnswerStatus.Outdated, default);
-            }
-
-            var barrier = await OrderAsync(Call.Of(CallKind.Barrier), cancellation).NoContext();
-            if (barrier.Status != AnswerStatus.Ok)
-            {
-                return barrier;
-            }
-
-            position = new ByteCursor(barrier.Payload).ReadInt64();
+            return new(AnswerStatus.Outdated, default);
         }
 
-        var read = new PendingRead(queries, position);
+        read.Time =
+            View.Current!.IsFormat4 && Lanes is not null && read.Queries.Count > 0
+                ? ServiceClock.Local - ServiceClock.MaxReadLag
+                : 0;
+        var first = await (
+            protocol.Read is null ? OrderAsync(Call.Of(CallKind.Barrier), cancellation) : AdvanceAsync(read.Time)
+        ).NoContext();
+        if (first.Status != AnswerStatus.Ok)
+        {
+            return first;
+        }
+
+        read.Barrier = protocol.Read is null ? new ByteCursor(first.Payload).ReadInt64() : null;
         Node.Post(() => supervisor.Read(read));
         await Signal.WaitAsync(read.Answer.Task, HostConnection.AnswerTime / 2, cancellation);
-        read.Answer.TrySetResult(new(AnswerStatus.Retry, default));
-        return await read.Answer.Task.NoContext();
+        return !read.Answer.Task.IsCompleted && read.TryWithdraw()
+            ? new(AnswerStatus.Retry, default)
+            : await read.Answer.Task.WaitAsync(cancellation).NoContext();
     }
 
     /// <summary>Asks the replica to hand over its leadership.</summary>
-    /// <returns>False if it does not lead, or its program cannot.</returns>
+    /// <returns>False if it does not lead, has no successor, or its program cannot.</returns>
     public bool BeginTransfer()
     {
-        if (!CanTransfer || View.Leader != name || Node.Completion.IsCompleted)
+        if (!CanTransfer || View.Leader != name || Node.Completion.IsCompleted || !supervisor.HasSuccessor())
         {
             return false;
         }
@@ -231,6 +246,22 @@ internal sealed class EpochReplica : IAsyncDisposable
             .NoContext();
     }
 
+    // Concurrent reads share one tick. It is sent halfway, so that under a steady load no read waits for it.
+    private Task<Answer> AdvanceAsync(long least)
+    {
+        var (known, last) = (View.Time, advance);
+        if (
+            least > 0
+            && Math.Max(known, last?.IsUsable == true ? last.Time : 0) < least + (ServiceClock.MaxReadLag / 2)
+        )
+        {
+            var now = ServiceClock.Local;
+            last = advance = new(now, OrderAsync(Call.Of(CallKind.Tick, now), Stopping));
+        }
+
+        return known >= least ? Done : last!.Ordered;
+    }
+
     // Under PBFT the time advances only with t + 1 hosts' clocks, so those through which nobody calls report theirs too.
     private void TickIfDue()
     {
@@ -239,5 +270,14 @@ internal sealed class EpochReplica : IAsyncDisposable
             Volatile.Write(ref ticked, Clock.Milliseconds);
             _ = Tasks.Run(() => OrderAsync(Call.Of(CallKind.Tick, ServiceClock.Local), Stopping));
         }
+    }
+
+    /// <summary>A tick for reads. A follower learns that it has been executed only from the next round of reads.</summary>
+    private sealed record Advance(long Time, Task<Answer> Ordered)
+    {
+        // After this host's clock has jumped back, the service's time may have been rewound too.
+        public bool IsUsable =>
+            Time <= ServiceClock.Local
+            && (!Ordered.IsCompleted || Ordered is { IsCompletedSuccessfully: true, Result.Status: AnswerStatus.Ok });
     }
 }

@@ -10,7 +10,7 @@ namespace Mommie.Replication;
 /// </summary>
 public sealed class Leadership
 {
-    private static readonly TimeSpan TransferTime = TimeSpan.FromSeconds(2);
+    internal static readonly TimeSpan TransferTime = TimeSpan.FromSeconds(2);
 
     private readonly ReplicaHost host;
 
@@ -42,7 +42,7 @@ public sealed class Leadership
 
     /// <summary>Hands this replica's leadership to another. An orderly stop does so by itself.</summary>
     /// <param name="cancellation">Ends the wait.</param>
-    /// <returns>Whether another replica has taken over; false if this one did not lead, or none did within two seconds.</returns>
+    /// <returns>Whether another replica has taken over; false if this one did not lead, the next is down, or none did within two seconds.</returns>
     public Task<bool> TransferAsync(CancellationToken cancellation = default) =>
         host.TransferAsync(TransferTime, cancellation);
 }

@@ -11,6 +11,7 @@ using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Hosting.Monitoring;
 using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 
@@ -42,12 +43,14 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     private readonly FrontDoor door;
     private readonly HostServer server;
     private readonly ReadinessProbe probe;
+    private readonly Staging staging;
     private readonly Lazy<MemberKeys> anonymous = new(() => new(MemberSecrets.Create()));
     private readonly CancellationTokenSource stopping = new();
     private readonly SemaphoreSlim installing = new(1);
     private readonly Lock gate = new();
     private volatile Chain? chain;
     private volatile byte[] status = ServiceJson.Write(new HostStatus(0, [], []));
+    private volatile IReadOnlyList<string> waiting = [];
     private ImmutableList<EpochSlot> slots;
     private ImmutableList<EpochReplica> replicas = [];
     private (byte[]? Blueprint, IReadOnlyDictionary<string, string> Addresses) firstAddresses;
@@ -60,6 +63,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     public ReplicaHost(HostDirectory directory, HostedApplication application)
     {
         (this.directory, Application, chain) = (directory, application, Chain.Load(directory.Location));
+        staging = new(directory);
         server = new(this, application.Options.Limits);
         door = new(application.Options.Limits, server.Accept, () => chain is not null);
         slots = [.. directory.Slots()];
@@ -113,6 +117,15 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     /// <summary>The encoded <see cref="HostStatus"/>.</summary>
     public byte[] Status => status;
 
+    /// <summary>The members of a proposed successor that the mover waits for, and why.</summary>
+    public IReadOnlyList<string> Waiting
+    {
+        get => waiting;
+        set => waiting = value;
+    }
+
+    public long FreeBytes => Disk.FreeBytes(directory.Location);
+
     /// <summary>Pulsed when the mover may have something to do.</summary>
     public Signal Wake { get; } = new();
 
@@ -122,9 +135,12 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         // The port is also the lock of a directory that has no node yet.
-        door.Open(Address);
+        door.Open(Application.Options.Listen ?? Address);
         server.Open();
         directory.Recover();
+
+        // The epoch that serves may need their space to start.
+        await Task.WhenAll(slots.Where(IsAbandoned).Select(RetireAsync)).NoContext();
         await Task.WhenAll(replicas.Select(StartAsync)).WaitAsync(cancellationToken).NoContext();
         if (Current is null)
         {
@@ -201,8 +217,16 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         Wake.Pulse();
     }
 
-    /// <summary>Brings the chain and the status up to date with the replicas, and returns their facts. Only the mover calls it.</summary>
-    public IReadOnlyList<Certificate> Publish()
+    /// <summary>Whether the host has given up a proposed epoch, and can erase it at once. Only the mover calls it, or the start.</summary>
+    public bool IsAbandoned(EpochSlot slot) =>
+        !IsChosen(slot)
+        && staging.HasGivenUp(slot.Proposal!.Epoch)
+        && slot.IsDispensableAt(
+            replicas.Find(replica => replica.Slot == slot)?.View.Current?.Record.Arrival?.Step ?? 0
+        );
+
+    /// <summary>Brings the chain and the status up to date with the replicas. Only the mover calls it.</summary>
+    public HostStatus Publish()
     {
         if (chain is null && replicas.FirstOrDefault()?.Epoch is { } adopted)
         {
@@ -211,7 +235,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
             chain = first;
         }
 
-        var facts = replicas.SelectMany(replica => replica.Facts()).ToList();
+        var facts = replicas.SelectMany(FactsOf).ToList();
 
         // This follows the facts, so that an epoch is said to have opened only by a host that has stored its link.
         Extend(
@@ -220,9 +244,13 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
                 .Where(r => r?.Origin is not null)
                 .Select(r => new ChainLink(r!.Own, r.Origin!))
         );
-        status = ServiceJson.Write(
-            new HostStatus(Number, [.. slots.Select(slot => slot.Proposal?.Epoch.Id).OfType<string>()], facts)
+        var own = new HostStatus(
+            Number,
+            [.. slots.Select(slot => slot.Proposal?.Epoch.Id).OfType<string>()],
+            facts,
+            staging.Hitches(replicas.Where(replica => !IsChosen(replica.Slot)))
         );
+        status = ServiceJson.Write(own);
         Changed.Pulse();
         NoteCurrent();
         if (Current is { CanTransfer: true, View: { Leader: not null, Current.Record.Phase: Phase.Serving } } serving)
@@ -230,17 +258,17 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
             warmUp ??= Tasks.Run(() => HostSession.WarmUpAsync(this, serving));
         }
 
-        return facts;
+        return own;
     }
 
     /// <summary>Makes keys for the next epoch at the operator's request.</summary>
     /// <exception cref="InvalidDataException">The request is not the operator's, or is out of date.</exception>
-    /// <exception cref="SettingException">This host cannot run the plan.</exception>
+    /// <exception cref="SettingException">This host cannot run the plan, or lacks the space.</exception>
     public Card MakeCard(Signed signed)
     {
         if (
             chain?.Head is not { } head
-            || !SigningKey.Verify(head.Configuration.Operator.Key, Purpose.CardRequest, signed.Text, signed.Signature)
+            || !head.Configuration.IsSignedByOperator(Purpose.CardRequest, signed.Text, signed.Signature)
             || ServiceJson.Read<CardRequest>(signed.Text) is var request
                 && (request.Predecessor, request.Name) != (head.Id, Name)
         )
@@ -252,7 +280,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
 
         var plan = Blueprint.PlanOf(request.Plan);
         _ = ServiceProtocol.Of(plan);
-        var secrets = CardSecrets.Obstacle(plan) is { } obstacle
+        var secrets = (CardSecrets.Obstacle(plan) ?? staging.LackOfSpace(request.StateBytes)) is { } obstacle
             ? throw new SettingException(obstacle)
             : CardSecrets.Create(plan, Name, request.Lanes);
         lock (gate)
@@ -279,9 +307,8 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         await installing.EnterAsync(stopping.Token).NoContext();
         try
         {
-            if (introduction.Proposal is { } proposal && IsNew(proposal) && directory.Install(proposal) is { } slot)
+            if (introduction.Proposal is { } proposal && IsNew(proposal) && Install(proposal) is { } slot)
             {
-                directory.SaveAddress(Address);
                 ImmutableInterlocked.Update(ref slots, list => list.Add(slot));
                 ReplicationLog.Staging(Application.Logger, Name, proposal.Epoch.Number, proposal.Epoch.Tag);
                 Open(slot);
@@ -311,7 +338,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
             }
 
             directory.SaveAddress(Address);
-            await directory.EraseAsync(slot, stopping.Token).NoContext();
+            await directory.EraseAsync(slot, IsChosen(slot) ? stopping.Token : new(canceled: true)).NoContext();
             ImmutableInterlocked.Update(ref slots, list => list.Remove(slot));
             Report(slot);
             Wake.Pulse();
@@ -338,17 +365,80 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         )
         && slots.TrueForAll(slot => slot.Proposal?.Epoch.Id != proposal.Epoch.Id);
 
+    private EpochSlot? Install(Proposal proposal)
+    {
+        try
+        {
+            directory.SaveAddress(Address);
+            var slot =
+                staging.HasGivenUp(proposal.Epoch) && !chain!.Contains(proposal.Epoch)
+                    ? null
+                    : directory.Install(proposal);
+            if (slot is null && proposal.Epoch.Configuration.Seated.Any(member => member.Name == Name))
+            {
+                GiveUp(proposal.Epoch, "has no keys for the epoch", null);
+            }
+
+            return slot;
+        }
+        catch (IOException e)
+        {
+            GiveUp(proposal.Epoch, staging.ReasonFor(e), e);
+            return null;
+        }
+    }
+
+    private void GiveUp(Epoch epoch, string reason, Exception? cause)
+    {
+        if (staging.GiveUp(epoch, reason))
+        {
+            ReplicationLog.HandoverFailed(Application.Logger, Name, cause?.Message ?? $"it {reason}");
+            Wake.Pulse();
+        }
+    }
+
+    // A replica that has failed, or that would fill the disk, is given up before it can sign anything more.
+    private IReadOnlyList<Certificate> FactsOf(EpochReplica replica)
+    {
+        if (IsChosen(replica.Slot))
+        {
+            return replica.Facts();
+        }
+
+        var (epoch, cause) = (replica.Proposal!.Epoch, replica.Node.Completion.Exception?.InnerException);
+        try
+        {
+            if (!replica.HasFailed && !staging.IsDiskLow && !staging.HasGivenUp(epoch))
+            {
+                return replica.Facts();
+            }
+        }
+        catch (IOException e)
+        {
+            cause = e;
+        }
+
+        GiveUp(epoch, staging.ReasonFor(cause), cause);
+        return [];
+    }
+
     // An epoch that has not been chosen must not take the host down with it.
     private void Open(EpochSlot slot)
     {
         try
         {
+            if (!IsChosen(slot) && staging.IsDiskLow && slot.IsDispensableAt(0))
+            {
+                GiveUp(slot.Proposal!.Epoch, Staging.NoSpace, null);
+                return;
+            }
+
             var replica = new EpochReplica(this, slot, door);
             ImmutableInterlocked.Update(ref replicas, list => list.Add(replica));
         }
         catch (Exception e) when (!IsChosen(slot))
         {
-            ReplicationLog.HandoverFailed(Application.Logger, Name, e.Message);
+            GiveUp(slot.Proposal!.Epoch, staging.ReasonFor(e), e);
         }
     }
 
@@ -361,7 +451,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         }
         catch (Exception e) when (!IsChosen(replica.Slot))
         {
-            ReplicationLog.HandoverFailed(Application.Logger, Name, e.Message);
+            GiveUp(replica.Proposal!.Epoch, staging.ReasonFor(e), e);
             ImmutableInterlocked.Update(ref replicas, list => list.Remove(replica));
             await replica.DisposeAsync().NoContext();
         }
@@ -413,7 +503,11 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
 
         if (slots.IsEmpty && IsChosen(erased))
         {
-            ReplicationLog.Removed(Application.Logger, Name);
+            var isUnseated = chain!.Head.Configuration.Find(Name) is { SigningKey: null };
+            (isUnseated ? (Action<ILogger, string>)ReplicationLog.Unseated : ReplicationLog.Removed)(
+                Application.Logger,
+                Name
+            );
         }
     }
 

@@ -122,7 +122,8 @@ public static class ReplicationServices
             Create,
             options,
             logger,
-            setup => MommieServices.Complete(setup, provider),
+            // Hosts, lanes and callers share one clock. A provider among the services is the application's, and may stand still.
+            setup => MommieServices.Complete(setup, provider) with { Time = setup.Time },
             () =>
             {
                 Environment.ExitCode = NodeService.StoppedExitCode;

@@ -70,6 +70,12 @@ internal enum CallKind : byte
 
     /// <summary>A command whose payload and result have format 4. Unknown before, and so rejected there.</summary>
     VerifiedCommand,
+
+    /// <summary>Payload: a <c>CallerChange</c>. Unknown before format 4.</summary>
+    Admit,
+
+    /// <summary>Payload: the clock of the lane's host, which has seen the service's time far ahead of it. Unknown before format 4.</summary>
+    Rewind,
 }
 
 /// <summary>One call of a batch.</summary>

@@ -50,14 +50,18 @@ internal sealed class FrameStream(Stream stream) : IDisposable
 
     /// <param name="limit">The largest payload; asked once the header has arrived.</param>
     /// <param name="cancellation">Ends the stream's use.</param>
-    public async Task<Frame> ReadAsync(Func<int> limit, CancellationToken cancellation)
+    /// <param name="reserve">Waits until there is room for a payload of that size.</param>
+    public async Task<Frame> ReadAsync(Func<int> limit, CancellationToken cancellation, Func<int, Task>? reserve = null)
     {
         await stream.FillAsync(header, cancellation).NoContext();
         var length = BinaryPrimitives.ReadInt32LittleEndian(header);
-        var payload =
-            length >= 0 && length <= limit()
-                ? GC.AllocateUninitializedArray<byte>(length)
-                : throw new InvalidDataException($"a message takes {length} bytes, and the limit is {limit()}");
+        if (length < 0 || length > limit())
+        {
+            throw new InvalidDataException($"a message takes {length} bytes, and the limit is {limit()}");
+        }
+
+        await (reserve?.Invoke(length) ?? Task.CompletedTask).NoContext();
+        var payload = GC.AllocateUninitializedArray<byte>(length);
         await stream.FillAsync(payload, cancellation).NoContext();
         return new(BinaryPrimitives.ReadInt32LittleEndian(header.AsSpan(sizeof(int))), header[^1], payload);
     }

@@ -9,7 +9,7 @@ namespace Mommie.Replication.Network;
 /// <summary>A connection to a replica's host, with any number of requests in flight.</summary>
 internal abstract class HostConnection(string pin) : IDisposable
 {
-    /// <summary>A host answers every request within this time, if only with <see cref="AnswerStatus.Retry"/>.</summary>
+    /// <summary>A host answers every request but a running query within this time, if only with <see cref="AnswerStatus.Retry"/>.</summary>
     public static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(4);
 
     private static readonly TimeSpan ConnectTime = TimeSpan.FromSeconds(5);

@@ -17,6 +17,7 @@ internal sealed class TlsConnection : HostConnection
     private volatile bool isClosed;
     private int lastId;
     private long silentSince;
+    private long received;
 
     public TlsConnection(Stream stream, string pin)
         : base(pin)
@@ -47,7 +48,19 @@ internal sealed class TlsConnection : HostConnection
                 .WriteAsync(id, (byte)request, payload, cancellation)
                 .Within(SilenceTime, cancellation)
                 .NoContext();
-            return await answer.Task.Within(SilenceTime, cancellation).NoContext();
+
+            // A query takes as long as it takes, provided that the host answers other requests meanwhile.
+            for (
+                var heard = -1L;
+                request == Request.Query && heard != Volatile.Read(ref received) && !answer.Task.IsCompleted;
+
+            )
+            {
+                heard = Volatile.Read(ref received);
+                await Signal.WaitAsync(answer.Task, SilenceTime, cancellation);
+            }
+
+            return await answer.Task.Within(request == Request.Query ? default : SilenceTime, cancellation).NoContext();
         }
         catch (TimeoutException)
         {
@@ -70,6 +83,7 @@ internal sealed class TlsConnection : HostConnection
             {
                 var frame = await frames.ReadAsync(() => MaxAnswerBytes, CancellationToken.None).NoContext();
                 Volatile.Write(ref silentSince, 0);
+                Interlocked.Increment(ref received);
                 pending.GetValueOrDefault(frame.Id)?.TrySetResult(new((AnswerStatus)frame.Code, frame.Payload));
             }
         }

@@ -30,19 +30,40 @@ internal static partial class Cards
     public static void Check(string name, string? address)
     {
         if (!Name().IsMatch(name))
+        {
             throw new ChangeRefusedException(
                 "MOM8001",
                 "",
                 $"'{name}' cannot be a name",
                 "Use up to 40 letters and digits, the first a letter, such as r4 or web1."
             );
+        }
+
         if (address is not null && NodeAddress.Parse(address) is not { Port: > 0 })
+        {
             throw new ChangeRefusedException(
                 "MOM8001",
                 "",
                 $"expected a host and a port as the address of {name}, found '{address}'",
                 "Write HOST:PORT, such as 192.0.2.4:7101."
             );
+        }
+    }
+
+    public static IdentityCard Read(string path)
+    {
+        try
+        {
+            var card = ServiceJson.Load<IdentityCard>(path)!;
+            Check(card.Name, card.Address);
+            return card is { CallerKey.Length: 32 } && card.Address is null == card.TlsPin is null
+                ? card
+                : throw new SettingException($"{path} lacks a key");
+        }
+        catch (SettingException e)
+        {
+            throw new ChangeRefusedException("MOM8002", "", e.Message, "Name the card.json that `mommie card` wrote.");
+        }
     }
 
     [GeneratedRegex(@"\A[A-Za-z][A-Za-z0-9]{0,39}\z")]

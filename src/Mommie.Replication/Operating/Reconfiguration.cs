@@ -1,7 +1,7 @@
 using System.Text;
 using Mommie.Replication.Clients;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
-using Mommie.Replication.Execution;
 using Mommie.Replication.Handovers;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
@@ -20,6 +20,12 @@ internal sealed record Candidate(string Name, string Address, string ServerName,
 {
     private const int LaneCount = 2;
 
+    /// <summary>Whether it is being added or replaced. Such a member never counts as absent.</summary>
+    public bool IsNew => ServerName == FrontDoor.Standby;
+
+    /// <summary>Whether its seat is to be vacant: nobody will hold its keys.</summary>
+    public bool IsAbsent { get; init; }
+
     public IReadOnlyList<string> Lanes => [.. Enumerable.Range(1, LaneCount).Select(lane => $"{Name}_{lane}")];
 }
 
@@ -27,40 +33,38 @@ internal sealed record Candidate(string Name, string Address, string ServerName,
 /// <param name="Plan">A proved plan whose replicas are the members, and whose clients are their lanes.</param>
 /// <param name="Source">Its deployment.</param>
 /// <param name="Members">The members.</param>
-/// <param name="Callers">The credentials that change, the operator's included.</param>
+/// <param name="Callers">The credentials that change, but for the operators'.</param>
+/// <param name="Operators">All operators.</param>
 internal sealed record NextEpoch(
     Plan Plan,
     DeploymentSource Source,
     IReadOnlyList<Candidate> Members,
-    IReadOnlyList<Caller> Callers
+    IReadOnlyList<Caller> Callers,
+    IReadOnlyList<Caller> Operators
 );
 
 /// <summary>A reconfiguration did not happen. The service goes on in its epoch.</summary>
-internal sealed class ReconfigurationException(string message) : Exception(message);
+internal sealed class ReconfigurationException(string message) : Exception(message)
+{
+    public static ReconfigurationException Overtaken() => new("another reconfiguration has overtaken this one");
+}
 
 /// <summary>The operator's part in a handover: it collects cards, proposes an epoch, and then only watches.</summary>
-/// <param name="connection">The operator's connection to a service of format 3.</param>
-/// <param name="report">Is told what is being waited for.</param>
-internal sealed class Reconfiguration(ServiceConnection connection, Action<string> report)
+/// <param name="connection">The operator's connection to a service of format 3 or later.</param>
+/// <param name="host">Is told what is being waited for.</param>
+internal sealed class Reconfiguration(ServiceConnection connection, IChangeHost host)
 {
     private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>The epoch that it hands over: the latest when it began. A change that was worked out for it fits no other.</summary>
+    public Epoch Head { get; } = connection.Sessions!.Chain.Head;
+
     private SessionClient Client => connection.Sessions!;
-
-    /// <summary>How long a host may take to come up and make its card.</summary>
-    public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(5);
-
-    /// <summary>The latest epoch, after <see cref="DescribeAsync"/>.</summary>
-    public Epoch Head => Client.Chain.Head;
 
     public async Task<HandoverProgress> DescribeAsync(CancellationToken cancellation) =>
         ServiceJson.Read<HandoverProgress>(
             (await connection.CallAsync(Call.Of(CallKind.Describe), cancellation).NoContext()).Span
         );
-
-    /// <summary>Drops a proposal that has not been sealed.</summary>
-    public Task AbandonAsync(CancellationToken cancellation) =>
-        connection.CallAsync(Call.Of(CallKind.Abandon), cancellation);
 
     /// <summary>The current members, as candidates for the next epoch.</summary>
     public List<Candidate> Members() =>
@@ -70,7 +74,10 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
                 Client.Directory.AddressOf(Head, member),
                 Head.Tag,
                 member.TlsPin
-            )),
+            )
+            {
+                IsAbsent = member.SigningKey is null,
+            }),
         ];
 
     /// <summary>The blueprint of the current epoch; null in the first.</summary>
@@ -85,10 +92,10 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
         {
             try
             {
-                using var host = await HostConnection
+                using var peer = await HostConnection
                     .OpenAsync(member.Address, member.ServerName, cancellation)
                     .NoContext();
-                var answer = await host.AskAsync(Request.Blueprint, default, cancellation).NoContext();
+                var answer = await peer.AskAsync(Request.Blueprint, default, cancellation).NoContext();
                 if (Epoch.HashOf(answer.Payload.Span) == hash)
                 {
                     return ServiceJson.Read<Blueprint>(answer.Payload.Span);
@@ -100,79 +107,86 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
             }
         }
 
+        await CurrentAsync(cancellation).NoContext();
         throw new TimeoutException("no replica's host answers");
     }
 
     /// <summary>Has the hosts make their keys, and proposes the epoch. The replicas do the rest, also if this process ends.</summary>
     /// <exception cref="ReconfigurationException">A host refuses, or does not answer.</exception>
-    public async Task<Epoch> ProposeAsync(NextEpoch next, CancellationToken cancellation)
+    public async Task<Epoch> ProposeAsync(NextEpoch next, int format, CancellationToken cancellation)
     {
-        var (head, old) = (Head, Members());
-        var key = Client.ReadCredential().KeyFor(head.Configuration.Operator.Key)!;
-        var plan = next.Plan with
-        {
-            Epoch = "",
-            ServiceFormat = Math.Max(
-                ServiceHeader.SessionFormat,
-                await connection.AskFormatAsync(cancellation).NoContext()
-            ),
-            Backup = null,
-            Revision = null,
-        };
+        await CurrentAsync(cancellation).NoContext();
+        var key =
+            Client.ReadCredential().KeyFor(Head.Configuration.FindOperator(Client.Directory.Name)?.Key)
+            ?? throw ReconfigurationException.Overtaken();
+        var plan = next.Plan with { Epoch = "", ServiceFormat = format, Backup = null, Revision = null };
         plan = plan with { DeploymentHash = PlanText.HashOf(plan) };
-        var cards = await CardsAsync(next, plan, key, cancellation).NoContext();
-        var blueprint = ServiceJson.Write(
-            new Blueprint(Blueprint.TextOf(plan), next.Source, cards, old.ToDictionary(m => m.Name, m => m.Address))
+        var cards = await new CardCollector(Client, Head, plan, host)
+            .CollectAsync(next.Members, key, cancellation)
+            .NoContext();
+
+        // The protocol needs public keys for a vacant seat too. Their secrets are dropped here.
+        var all = next.Members.Zip(
+            cards,
+            (member, card) => card ?? CardSecrets.Create(plan, member.Name, member.Lanes).Card
         );
-        var isOperator = next.Callers.ToLookup(caller => caller.Name == head.Configuration.Operator.Name);
+        var blueprint = ServiceJson.Write(
+            new Blueprint(
+                Blueprint.TextOf(plan),
+                next.Source,
+                [.. all],
+                Members().ToDictionary(m => m.Name, m => m.Address)
+            )
+        );
         var configuration = new Configuration
         {
             Format = Configuration.LatestFormat,
-            Number = head.Number + 1,
-            Serial = (await DescribeAsync(cancellation).NoContext()).Serial + 1,
-            Predecessor = head.Id,
+            Number = Head.Number + 1,
+            Serial = (await CurrentAsync(cancellation).NoContext()).Serial + 1,
+            Predecessor = Head.Id,
             Program = plan.Program,
             MaxByzantine = ServiceProtocol.Of(plan).MaxByzantine(cards.Length),
             Members =
             [
                 .. next.Members.Zip(
                     cards,
-                    (m, card) => new Member(m.Name, m.Address, card.SigningKey, card.TlsPin, m.Lanes)
+                    (m, card) => new Member(m.Name, m.Address, card?.SigningKey, card?.TlsPin, m.Lanes)
                 ),
             ],
-            Operator = isOperator[true].LastOrDefault() ?? head.Configuration.Operator,
+            Operator = next.Operators[0],
+            MoreOperators = next.Operators.Count > 1 ? [.. next.Operators.Skip(1)] : null,
             Callers =
             [
-                .. isOperator[false],
+                .. next.Callers,
                 .. cards
-                    .Where(card => card.CallerKey is not null)
-                    .Select(card => new Caller(card.Name, card.CallerKey)),
+                    .Where(card => card?.CallerKey is not null)
+                    .Select(card => new Caller(card!.Name, card.CallerKey)),
             ],
             Blueprint = Epoch.HashOf(blueprint),
         };
         var epoch = Epoch.Sign(configuration, key);
-        await connection
-            .CallAsync(new(CallKind.Propose, ServiceJson.Write(new Proposal(epoch, blueprint))), cancellation)
+        var answer = await connection
+            .SendAsync(new(CallKind.Propose, ServiceJson.Write(new Proposal(epoch, blueprint))), cancellation)
             .NoContext();
-        return epoch;
+        return answer.Status == AnswerStatus.Ok
+            ? epoch
+            : throw new ReconfigurationException(Encoding.UTF8.GetString(answer.Payload.Span));
     }
 
     /// <summary>Waits until the proposed epoch serves.</summary>
     /// <exception cref="ReconfigurationException">It has been abandoned or replaced.</exception>
-    public async Task FinishAsync(Epoch proposed, CancellationToken cancellation)
+    public async Task FinishAsync(Epoch proposed, int format, CancellationToken cancellation)
     {
+        var changed = new Signal();
         using var done = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        var relay = Client.UsesLanes ? RelayAsync(Head, proposed, done.Token) : Task.CompletedTask;
+        using var peers = new PeerWatch(() => Client.Chain.Links.Count, Client.Extend, changed.Pulse);
+        peers.Track([
+            .. Members().Select(member => member.Address).Concat(proposed.Members.Select(member => member.Address)),
+        ]);
+        var relay = Client.UsesLanes ? RelayAsync(proposed, format, peers, changed, done.Token) : Task.CompletedTask;
         try
         {
-            for (
-                var moved = Client.Moved.Next;
-                !await IsOpenAsync(proposed, cancellation).NoContext();
-                moved = Client.Moved.Next
-            )
-            {
-                await Signal.WaitAsync(moved, RetryPause, cancellation);
-            }
+            await WatchAsync(proposed, peers, cancellation).NoContext();
         }
         finally
         {
@@ -181,56 +195,103 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
         }
     }
 
-    private async Task<bool> IsOpenAsync(Epoch proposed, CancellationToken cancellation)
+    private static RollCall RollOf(Epoch proposed, long step, PeerWatch peers) =>
+        RollCall.Take(proposed, step, member => peers.StatusOf(member.Address));
+
+    private static string TextOf(HandoverProgress progress, RollCall roll)
     {
-        HandoverProgress progress;
+        var thaws =
+            progress.Thaws > 0 ? $"; {progress.Thaws} of {EpochState.MaxThaws} attempts to switch have timed out" : "";
+        var step =
+            progress.Step == 0
+                ? "waiting for the new replicas to start"
+                : $"copying {progress.Bytes >> 20} MiB, round {progress.Step}{thaws}";
+        return roll.IsBehind ? $"{step}: {string.Join("; ", roll.Waiting)}" : step;
+    }
+
+    private async Task<HandoverProgress> CurrentAsync(CancellationToken cancellation) =>
+        await DescribeAsync(cancellation).NoContext() is var progress && progress.Epoch == Head.Id
+            ? progress
+            : throw ReconfigurationException.Overtaken();
+
+    private async Task WatchAsync(Epoch proposed, PeerWatch peers, CancellationToken cancellation)
+    {
+        IReadOnlyList<string> reasons = [];
+        for (var moved = Client.Moved.Next; ; moved = Client.Moved.Next)
+        {
+            var progress = await TryDescribeAsync(cancellation).NoContext();
+            if (progress?.Successor == proposed.Id)
+            {
+                var roll = RollOf(proposed, progress.Step, peers);
+                reasons = roll.IsBehind ? roll.Waiting : [];
+                host.Wait(TextOf(progress, roll));
+            }
+            else if (progress is not null)
+            {
+                if (Client.Chain.Contains(proposed))
+                {
+                    return;
+                }
+
+                throw (progress.Serial, progress.Epoch) == (proposed.Configuration.Serial, Head.Id)
+                    ? await AbandonedAsync(proposed, peers, reasons, cancellation).NoContext()
+                    : ReconfigurationException.Overtaken();
+            }
+
+            await Signal.WaitAsync(moved, RetryPause, cancellation);
+        }
+    }
+
+    // A host can give up, and the epoch be abandoned, before its status has arrived here.
+    private async Task<ReconfigurationException> AbandonedAsync(
+        Epoch proposed,
+        PeerWatch peers,
+        IReadOnlyList<string> last,
+        CancellationToken cancellation
+    )
+    {
+        await Clock.DelayAsync(RetryPause, cancellation).NoContext();
+        var failures = RollOf(proposed, 0, peers).Failures;
+        var reasons = failures.Count > 0 ? failures : last;
+        return new(
+            $"the handover was abandoned, and epoch {Head.Number} goes on: "
+                + (
+                    reasons.Count > 0
+                        ? string.Join("; ", reasons)
+                        : "it was cancelled, or the new replicas did not load the state in time"
+                )
+        );
+    }
+
+    private async Task<HandoverProgress?> TryDescribeAsync(CancellationToken cancellation)
+    {
         try
         {
-            progress = await DescribeAsync(cancellation).NoContext();
+            return await DescribeAsync(cancellation).NoContext();
         }
         catch (OutcomeUnknownException e) when (e.InnerException is null)
         {
-            report($"the service does not answer: {Client.Connected} of {Head.Members.Count} replicas are connected");
-            return false;
-        }
-
-        if (progress.Successor == proposed.Id)
-        {
-            var thaws =
-                progress.Thaws > 0
-                    ? $"; {progress.Thaws} of {EpochState.MaxThaws} attempts to switch have timed out"
-                    : "";
-            report(
-                progress.Step == 0
-                    ? "waiting for the new replicas to start"
-                    : $"copying {progress.Bytes >> 20} MiB, round {progress.Step}{thaws}"
+            host.Wait(
+                $"the service does not answer: {Client.Connected} of {Client.Chain.Head.Members.Count} replicas are connected"
             );
-            return false;
+            return null;
         }
-
-        return Client.Chain.Contains(proposed)
-            ? true
-            : throw new ReconfigurationException(
-                progress.Serial == proposed.Configuration.Serial && progress.Epoch == proposed.Configuration.Predecessor
-                    ? "the handover was abandoned: it was cancelled, or the new replicas did not load the state in time"
-                    : "another reconfiguration has overtaken this one"
-            );
     }
 
     // In the first epoch of an upgraded service, hosts have no lanes, so the operator presents the certificates.
-    private async Task RelayAsync(Epoch old, Epoch proposed, CancellationToken done)
+    private async Task RelayAsync(Epoch proposed, int format, PeerWatch peers, Signal changed, CancellationToken done)
     {
-        var changed = new Signal();
-        using var peers = new PeerWatch(() => Client.Chain.Links.Count, Client.Extend, changed.Pulse);
-        peers.Track([
-            .. Members().Select(member => member.Address).Concat(proposed.Members.Select(member => member.Address)),
-        ]);
         var presented = new HashSet<Fact>();
         for (var pulse = changed.Next; !done.IsCancellationRequested && Client.UsesLanes; pulse = changed.Next)
         {
             var certificates = Certificate
                 .Collect(peers.Facts, proposed, fact => fact.Kind == FactKind.Loaded)
-                .Concat(Certificate.Collect(peers.Facts, old, fact => fact.Kind == FactKind.Stalled));
+                .Select(loaded =>
+                    RollOf(proposed, loaded.Fact.Step, peers)
+                        .CertificateFor(proposed, format == CodecContext.LatestFormat)
+                )
+                .OfType<Certificate>()
+                .Concat(Certificate.Collect(peers.Facts, Head, fact => fact.Kind == FactKind.Stalled));
             foreach (var certificate in certificates.Where(c => !presented.Contains(c.Fact)).ToList())
             {
                 var presenting = Client.PresentAsync(certificate, done);
@@ -240,79 +301,5 @@ internal sealed class Reconfiguration(ServiceConnection connection, Action<strin
 
             await Signal.WaitAsync(pulse, RetryPause, done);
         }
-    }
-
-    // The first refusal ends the wait for the other hosts.
-    private async Task<Card[]> CardsAsync(NextEpoch next, Plan plan, SigningKey key, CancellationToken cancellation)
-    {
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        var cards = next.Members.Select(member => CardAsync(member, plan, key, over.Token)).ToList();
-        for (var pending = cards.ToList(); pending.Count > 0; )
-        {
-            var card = await Task.WhenAny(pending).NoContext();
-            pending.Remove(card);
-            if (!card.IsCompletedSuccessfully)
-            {
-                await Tasks.CancelAsync(over).NoContext();
-                await card.NoContext();
-            }
-        }
-
-        return await Task.WhenAll(cards).NoContext();
-    }
-
-    private async Task<Card> CardAsync(Candidate member, Plan plan, SigningKey key, CancellationToken cancellation)
-    {
-        var text = ServiceJson.Write(new CardRequest(Head.Id, member.Name, member.Lanes, Blueprint.TextOf(plan)));
-        var request = ServiceJson.Write(new Signed(text, key.Sign(Purpose.CardRequest, text)));
-        for (var deadline = Clock.Milliseconds + (long)Patience.TotalMilliseconds; ; )
-        {
-            try
-            {
-                var answer = await AskAsync(member, request, cancellation).NoContext();
-                var card =
-                    answer.Status == AnswerStatus.Ok
-                        ? ServiceJson.Read<Card>(answer.Payload.Span)
-                        : throw new ReconfigurationException(
-                            $"the host of {member.Name} refuses: {Encoding.UTF8.GetString(answer.Payload.Span)}"
-                        );
-                return CardSecrets.Problem(card, plan, [member.Name, .. member.Lanes]) is { } problem
-                    ? throw new ReconfigurationException($"the card of {member.Name} cannot be used: {problem}")
-                    : card with
-                    {
-                        Name = member.Name,
-                    };
-            }
-            catch (Exception e) when (FrameStream.IsLoss(e) && !cancellation.IsCancellationRequested)
-            {
-                if (Clock.Milliseconds > deadline)
-                {
-                    throw new ReconfigurationException(
-                        $"the host of {member.Name} does not answer at {member.Address} ({e.Message}): start it, or replace or remove it"
-                    );
-                }
-
-                report($"waiting for the host of {member.Name} at {member.Address}: {e.Message}");
-                await Clock.DelayAsync(RetryPause, cancellation).NoContext();
-            }
-        }
-    }
-
-    private async Task<Answer> AskAsync(Candidate member, byte[] request, CancellationToken cancellation)
-    {
-        using var host = await HostConnection.OpenAsync(member.Address, member.ServerName, cancellation).NoContext();
-        if (host.Pin != member.TlsPin)
-        {
-            throw new InvalidDataException("it does not have the expected key");
-        }
-
-        var known = PeerWatch.Read(await host.AskAsync(Request.Watch, default, cancellation).NoContext()).Number;
-        for (var number = Math.Max(known, 0); Client.Chain.After(number) is { Count: > 0 } links; number += links.Count)
-        {
-            await host.AskAsync(Request.Introduce, ServiceJson.Write(new Introduction(links)), cancellation)
-                .NoContext();
-        }
-
-        return await host.AskAsync(Request.Card, request, cancellation).NoContext();
     }
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
+using Mommie.Replication.Messages;
 using Mommie.Runtime.Hosting.Nodes;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Platform;
@@ -10,10 +11,23 @@ using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Operating;
 
+/// <summary>Orders the survivors of a service. The highest has every write that any of them has applied.</summary>
+/// <param name="Epoch">The number of its epoch. Positions go on across handovers, but a deposed epoch may count further.</param>
+/// <param name="Term">See <see cref="Protocols.ServiceProtocol.TermOf"/>. A deposed leader may have logged more than its successor.</param>
+/// <param name="Position">How many batches it has logged.</param>
+internal readonly record struct Rank(int Epoch, long Term, long Position)
+{
+    public bool IsAtLeast(Rank other) =>
+        (Epoch, Term, Position).CompareTo((other.Epoch, other.Term, other.Position)) >= 0;
+
+    public override string ToString() => $"{Epoch}.{Term}.{Position}";
+}
+
 /// <summary>What was read from a stopped replica.</summary>
 /// <param name="Replica">Its name.</param>
 /// <param name="Header">The backup's header.</param>
 /// <param name="Hash">The backup's hash.</param>
+/// <param name="Rank">Its rank among survivors.</param>
 /// <param name="Batches">How many batches the restored service will execute.</param>
 /// <param name="Unconfirmed">How many of those the replica had not yet seen committed.</param>
 /// <param name="Divergence">Why the replica was stopped as diverged; null if it was not.</param>
@@ -21,6 +35,7 @@ internal sealed record RescueReport(
     string Replica,
     BackupHeader Header,
     string Hash,
+    Rank Rank,
     int Batches,
     int Unconfirmed,
     string? Divergence
@@ -33,11 +48,58 @@ internal static class ReplicaRescuer
     /// <exception cref="Runtime.Modules.Logs.LogException">The replica is running, or its log is missing or damaged.</exception>
     public static async Task<RescueReport> WriteAsync(string directory, string path, CancellationToken cancellation)
     {
-        var keys = ServiceDirectory.Read(PlanFiles.Current(directory));
-        using var replica = OpenReplica(keys);
-        var files = new ReplicaFiles(keys.Root);
-        var recorder = new Recorder(keys.Operator, files.Skipped);
-        var unconfirmed = Replay(keys, replica, recorder, path + ".scratch", cancellation);
+        var host = PlanFiles.HostOf(PlanFiles.Current(directory));
+        var chain = Chain.Load(host);
+        var slots = new HostDirectory(directory, "").Slots();
+
+        // A host points the tools at an epoch only some time after that has begun to answer, and before its own replica of it has.
+        foreach (var slot in slots.Count > 0 ? Enumerable.Reverse(slots) : [new(directory, null)])
+        {
+            if (
+                (slot.Proposal is null || File.Exists(Path.Combine(slot.Location, KeyFiles.Started)))
+                && await WriteAsync(ServiceDirectory.Read(slot.Location), host, chain, path, cancellation).NoContext()
+                    is { } report
+            )
+            {
+                return report;
+            }
+        }
+
+        throw new SettingException(
+            "the replica had not yet received the service's state: use another replica's directory"
+        );
+    }
+
+    // Null if the replica's epoch is still staging.
+    private static async Task<RescueReport?> WriteAsync(
+        ServiceDirectory keys,
+        string host,
+        Chain? chain,
+        string path,
+        CancellationToken cancellation
+    )
+    {
+        using var replica = OpenReplica(keys, host);
+        var (files, initial) = (new ReplicaFiles(keys.Root), HostDirectory.InitialRecord(keys, chain));
+        var recorder = new Recorder(keys.Operator);
+        var (unconfirmed, term) = Replay(keys, replica, recorder, path + ".scratch", cancellation);
+        var counter = new PositionCounter(keys.CodecFormat, initial, recorder.Start, files.Skipped);
+        var batches = recorder.Batches.Select(counter.Count).ToList();
+        if (counter.IsStaging && chain!.Contains(initial!.Own))
+        {
+            Call[] seal = [new(CallKind.Certificate, ServiceJson.Write(chain.Links[initial.Own.Number - 1].Sealed))];
+            batches.Add(
+                counter.Count(
+                    new("", IsOperators: false, IsSkipped: false, new CallBatch(-1, default, [.. seal]).Encode())
+                )
+            );
+        }
+
+        if (counter.IsStaging)
+        {
+            return null;
+        }
+
         var origin =
             recorder.Start is null && keys.Plan.Backup is not null
                 ? BackupFile.Read(Path.Combine(keys.Root, BackupFile.Name))
@@ -46,12 +108,12 @@ internal static class ReplicaRescuer
         var rescue = new Rescue(
             origin is null ? null : (origin.Header, origin.Pages),
             recorder.Start,
-            [.. recorder.Batches],
-            HostDirectory.InitialRecord(keys, Chain.Load(PlanFiles.HostOf(keys.Root)))
+            batches,
+            initial
         );
-        var content = new PinnedSnapshot(recorder.Position, rescue.ToPages());
+        var content = new PinnedSnapshot(counter.Position, rescue.ToPages());
         var header = new BackupHeader(
-            recorder.Position,
+            counter.Position,
             start?.Version ?? origin?.Header.Version ?? 1,
             IsFinal: false,
             content.Length,
@@ -61,11 +123,19 @@ internal static class ReplicaRescuer
         var hash = await BackupFile
             .WriteAsync(path, header, PartsOf(content, cancellation).ToAsyncEnumerable())
             .NoContext();
-        return new(replica.Name, header, hash, recorder.Batches.Count, unconfirmed, files.Diverged);
+        return new(
+            replica.Name,
+            header,
+            hash,
+            new(initial?.Own.Number ?? 0, term, counter.Position),
+            batches.Count,
+            unconfirmed,
+            files.Diverged
+        );
     }
 
     // The directory may have any name. It holds the secrets of one principal only.
-    private static NodeDirectory OpenReplica(ServiceDirectory keys)
+    private static NodeDirectory OpenReplica(ServiceDirectory keys, string host)
     {
         if (!File.Exists(Path.Combine(keys.Root, KeyFiles.Plan)))
         {
@@ -74,7 +144,7 @@ internal static class ReplicaRescuer
             );
         }
 
-        var named = Path.GetFileName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(PlanFiles.HostOf(keys.Root))));
+        var named = Path.GetFileName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(host)));
         string? firstError = null;
         foreach (var name in keys.Replicas.OrderBy(name => name != named))
         {
@@ -89,7 +159,7 @@ internal static class ReplicaRescuer
         throw new SettingException($"it is no replica's directory: {firstError}");
     }
 
-    private static int Replay(
+    private static (int Unconfirmed, long Term) Replay(
         ServiceDirectory keys,
         NodeDirectory replica,
         Recorder recorder,
@@ -101,17 +171,17 @@ internal static class ReplicaRescuer
         try
         {
             var application = keys.Protocol.Application(recorder, null);
-            var later = OfflineReplay.Run(
+            var (later, term) = OfflineReplay.Run(
                 keys.Protocol.Program,
                 replica,
                 application,
                 recorder.CaptureReset,
                 copy.FullName,
-                core => keys.Protocol.Unexecuted(core, keys.Replicas.Count).ToList(),
+                core => (keys.Protocol.Unexecuted(core, keys.Replicas.Count).ToList(), keys.Protocol.TermOf(core)),
                 cancellation
             );
             later.ForEach(request => recorder.Execute(request.Client, request.Op));
-            return later.Count;
+            return (later.Count, term);
         }
         finally
         {
@@ -131,7 +201,7 @@ internal static class ReplicaRescuer
     }
 
     /// <summary>Stands in for the state, and keeps the last real snapshot and the batches since.</summary>
-    private sealed class Recorder(string operatorName, HashSet<long> skipped) : IReplicatedState
+    private sealed class Recorder(string operatorName) : IReplicatedState
     {
         private static readonly PagedValue Nothing = new([]);
 
@@ -141,11 +211,9 @@ internal static class ReplicaRescuer
 
         public ImmutableList<LoggedBatch> Batches { get; private set; } = [];
 
-        public long Position { get; private set; }
-
         public PagedValue Execute(string client, PagedValue op)
         {
-            Batches = Batches.Add(new(client, client == operatorName, skipped.Contains(++Position), op));
+            Batches = Batches.Add(new(client, client == operatorName, IsSkipped: false, op));
             return Nothing;
         }
 
@@ -164,14 +232,14 @@ internal static class ReplicaRescuer
             }
             else if (snapshot.Pages.Count > 0)
             {
-                (Start, Position, Batches) = (snapshot, ServiceSnapshot.Split(snapshot).Header.Position, []);
+                (Start, Batches) = (snapshot, []);
             }
         }
 
         public Action CaptureReset()
         {
-            var saved = (Start, Position, Batches);
-            return () => (Start, Position, Batches) = saved;
+            var saved = (Start, Batches);
+            return () => (Start, Batches) = saved;
         }
     }
 }

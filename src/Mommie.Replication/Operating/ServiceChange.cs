@@ -1,7 +1,9 @@
 using Mommie.Replication.Clients;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
-using Mommie.Replication.Network;
+using Mommie.Replication.Execution;
+using Mommie.Replication.Messages;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Modules.Platform;
 
@@ -16,7 +18,15 @@ internal sealed record ChangeRequest
 
     public IReadOnlyList<string> Remove { get; init; } = [];
 
+    public IReadOnlyList<string> AddOperators { get; init; } = [];
+
+    /// <summary>Members that are not waited for.</summary>
+    public IReadOnlyList<string> Absent { get; init; } = [];
+
     public bool RotatesCredentials { get; init; }
+
+    /// <summary>Whether there are further options, which need a handover.</summary>
+    public bool ChangesDeployment { get; init; }
 }
 
 /// <summary>Whoever runs a <see cref="ServiceChange"/>: the command line, or a simulation.</summary>
@@ -45,8 +55,6 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
     private static readonly TimeSpan EnrolmentTime = TimeSpan.FromSeconds(12);
     private static readonly TimeSpan EnrolmentPoll = TimeSpan.FromMilliseconds(500);
 
-    private readonly Reconfiguration handover = new(client.Connection, host.Wait);
-
     private SessionClient Sessions =>
         client.Connection.Sessions
         ?? throw new ChangeRefusedException(
@@ -61,7 +69,7 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
     {
         await client.PingAsync(stop).NoContext();
         var sessions = Sessions;
-        await handover.AbandonAsync(stop).NoContext();
+        await client.Connection.CallAsync(Call.Of(CallKind.Abandon), stop).NoContext();
         host.Say($"no handover is in progress: {Describe(sessions.Chain.Head)}");
     }
 
@@ -72,68 +80,123 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
     {
         await client.PingAsync(stop).NoContext();
         var sessions = Sessions;
-        var change = await PlanAsync(request, stop).NoContext();
-        var blueprint = await handover.BlueprintAsync(stop).NoContext();
-        var current = blueprint is null
-            ? ServiceDirectory.Read(sessions.Directory.Location).Plan
-            : Blueprint.PlanOf(blueprint.Plan);
-        if (host.Prove(current, blueprint?.Source, change.Members) is not var (plan, source))
+        var handover = new Reconfiguration(client.Connection, host);
+        var (known, unenrolled) = await CallersAsync(handover, stop).NoContext();
+        var change = new MembershipChange(root, sessions.Directory.Name, sessions.Chain, handover.Members(), known);
+        change.Apply(sessions.Chain.Head == handover.Head ? request : throw ReconfigurationException.Overtaken());
+
+        // A leaked credential must not have to wait for a proof, or for a handover that may fail.
+        var isFormat4 = known.Revoked is not null;
+        await AdmitAsync(isFormat4 ? [.. change.Named.Where(caller => caller.Key is null)] : [], stop).NoContext();
+        if (isFormat4 && !change.NeedsHandover && !sessions.UsesLanes)
+        {
+            change.Prepare();
+            await AdmitAsync([.. change.Named.Where(caller => caller.Key is not null)], stop).NoContext();
+        }
+        else if (!await HandOverAsync(handover, change, isFormat4, stop).NoContext())
         {
             return;
         }
 
-        var callers = change.Prepare();
-        foreach (var member in change.Members.Where(member => member.ServerName == FrontDoor.Standby))
-        {
-            host.Say($"start the host of {member.Name} at {member.Address}, unless it is running");
-        }
-
-        var proposed = await handover.ProposeAsync(new(plan, source, change.Members, callers), stop).NoContext();
-        await handover.FinishAsync(proposed, stop).NoContext();
         await client.DisposeAsync().NoContext();
         change.Complete(sessions.Chain);
         host.Say(Describe(sessions.Chain.Head));
-        change.Notes.ForEach(host.Say);
+        change.Notes.Concat(NotesOn(sessions.Chain.Head, unenrolled)).ToList().ForEach(host.Say);
     }
 
     private static string Describe(Epoch epoch) =>
         $"epoch {epoch.Number} runs {epoch.Configuration.Program} on {string.Join(", ", epoch.Members.Select(member => member.Name))}";
 
-    private async Task<MembershipChange> PlanAsync(ChangeRequest request, CancellationToken stop)
-    {
-        var (callers, unenrolled) = await CallersAsync(stop).NoContext();
-        var change = new MembershipChange(root, Sessions.Chain, handover.Members(), callers);
-        request.Remove.ToList().ForEach(change.Remove);
-        request.Replace.ToList().ForEach(word => change.Add(word, replaces: true));
-        request.Add.ToList().ForEach(word => change.Add(word, replaces: false));
-        if (request.RotatesCredentials)
-        {
-            change.RotateCredentials();
-        }
+    private IEnumerable<string> NotesOn(Epoch epoch, List<string> unenrolled) =>
+        epoch
+            .Members.Except(epoch.Configuration.Seated)
+            .Select(member =>
+                $"{member.Name} was absent, so its seat is vacant and it counts as failed; to bring it back, stop its host, delete its directory, "
+                + $"and run: mommie reconfigure --keys {root} --replace {member.Name}"
+            )
+            .Concat(
+                unenrolled.Count == 0
+                    ? []
+                    :
+                    [
+                        $"{string.Join(", ", unenrolled)} did not run since the upgrade; to call again, each needs `mommie card` and --add",
+                    ]
+            );
 
-        if (unenrolled.Count > 0)
+    private async Task AdmitAsync(List<Caller> callers, CancellationToken stop)
+    {
+        if (callers.Count > 0)
         {
-            change.Notes.Add(
-                $"{string.Join(", ", unenrolled)} did not run since the upgrade; to call again, each needs `mommie card` and --add"
+            await client
+                .Connection.CallAsync(new(CallKind.Admit, ServiceJson.Write(new CallerChange(callers))), stop)
+                .NoContext();
+            callers.ForEach(caller =>
+                host.Say($"the credential of {caller.Name} is {(caller.Key is null ? "revoked" : "valid")}")
             );
         }
-
-        return change;
     }
 
+    // False if the proof has failed.
+    private async Task<bool> HandOverAsync(
+        Reconfiguration handover,
+        MembershipChange change,
+        bool isFormat4,
+        CancellationToken stop
+    )
+    {
+        var blueprint = await handover.BlueprintAsync(stop).NoContext();
+        var current = blueprint is null ? FirstPlan() : Blueprint.PlanOf(blueprint.Plan);
+        if (host.Prove(current, blueprint?.Source, change.Members) is not var (plan, source))
+        {
+            return false;
+        }
+
+        change.Prepare();
+        await AdmitAsync(isFormat4 ? [.. change.Named.Where(caller => caller.Key is not null)] : [], stop).NoContext();
+        foreach (var member in change.Members.Where(member => member.IsNew))
+        {
+            host.Say($"start the host of {member.Name} at {member.Address}, unless it is running");
+        }
+
+        var format = isFormat4 ? CodecContext.LatestFormat : ServiceHeader.SessionFormat;
+        var next = new NextEpoch(
+            plan,
+            source,
+            change.Members,
+            isFormat4 ? change.Unnamed : [.. change.Named, .. change.Unnamed],
+            change.Operators
+        );
+        await handover
+            .FinishAsync(await handover.ProposeAsync(next, format, stop).NoContext(), format, stop)
+            .NoContext();
+        return true;
+    }
+
+    // A handover that has ended meanwhile has erased it.
+    private Plan FirstPlan() =>
+        Sessions.Chain.Links.Count == 0 && Chain.Load(Sessions.Directory.Location)?.Links.Count is not > 0
+            ? ServiceDirectory.Read(Sessions.Directory.Location).Plan
+            : throw ReconfigurationException.Overtaken();
+
     // The running clients of a service that has just been upgraded enrol within seconds.
-    private async Task<(IReadOnlyList<Caller> Callers, List<string> Unenrolled)> CallersAsync(CancellationToken stop)
+    private async Task<(HandoverProgress Known, List<string> Unenrolled)> CallersAsync(
+        Reconfiguration handover,
+        CancellationToken stop
+    )
     {
         for (var start = Clock.Timestamp; ; await Clock.DelayAsync(EnrolmentPoll, stop).NoContext())
         {
-            var callers = (await handover.DescribeAsync(stop).NoContext()).Callers;
+            var known = await handover.DescribeAsync(stop).NoContext();
             var clients = Sessions.UsesLanes
                 ? ServiceDirectory.Read(Sessions.Directory.Location).AllClients.SkipLast(1)
                 : [];
-            var unenrolled = clients.Except(callers.Select(caller => caller.Name)).ToList();
+            var unenrolled = clients
+                .Except(known.Callers.Select(caller => caller.Name))
+                .Except(known.Revoked ?? [])
+                .ToList();
             if (unenrolled.Count == 0 || Clock.Since(start) > EnrolmentTime)
             {
-                return (callers, unenrolled);
+                return (known, unenrolled);
             }
         }
     }

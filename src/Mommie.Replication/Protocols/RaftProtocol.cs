@@ -34,6 +34,9 @@ internal sealed class RaftProtocol : ServiceProtocol
     public override Principal? FollowedBy(WireStatement statement) =>
         statement.RecordType == AliveType ? statement.Verifiers.First() : null;
 
+    public override long TermOf(NodeCore core) =>
+        ((ValueSeq<Entry>)core.Value("log")!).LastOrDefault()?.Term ?? (long)core.Value("baseTerm")!;
+
     public override string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas, Principal? followed) =>
         ((ReplicaCore)core).Status switch
         {

@@ -37,6 +37,9 @@ internal sealed class RaftProtocol2 : ServiceProtocol
 
     public override long LastRoundOf(INodeCore core) => ((ReplicaCore)core).Asking;
 
+    public override long TermOf(NodeCore core) =>
+        ((ValueSeq<Entry>)core.Value("log")!).LastOrDefault()?.Term ?? (long)core.Value("baseTerm")!;
+
     public override string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas, Principal? followed) =>
         ((ReplicaCore)core) switch
         {

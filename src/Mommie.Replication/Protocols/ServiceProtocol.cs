@@ -90,6 +90,17 @@ internal abstract class ServiceProtocol
     /// <param name="followed">Its last <see cref="FollowedBy"/>.</param>
     public abstract string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas, Principal? followed);
 
+    /// <summary>The replica to which a leader yields, whatever state that is in; null if the program chooses one that is up.</summary>
+    public string? SuccessorOf(string leader, IReadOnlyList<string> replicas) =>
+        Family == ReplicationProtocol.Pbft ? replicas[(replicas.ToList().IndexOf(leader) + 1) % replicas.Count] : null;
+
+    /// <summary>
+    /// Orders the stopped replicas of one epoch before their positions do, so that the highest has all that any has executed. Under
+    /// Raft it is the term of the last entry, as in an election. Under PBFT it is the last executed slot: a view says nothing of that,
+    /// since a replica can enter one while it is far behind.
+    /// </summary>
+    public virtual long TermOf(NodeCore core) => (long)core.Value("applied")!;
+
     /// <summary>The number of the last round of reads that a replica has begun.</summary>
     public virtual long LastRoundOf(INodeCore core) => 0;
 

@@ -25,7 +25,10 @@ internal sealed class ExecutionWatch : IDisposable
     private TimeSpan? recordsUntil;
     private bool isRecording;
     private bool hasFailed;
+
+    // That of the current batch. Batches of queries count downwards from 0.
     private long position;
+    private long queries;
     private long began;
     private long reportedHang;
 
@@ -57,15 +60,30 @@ internal sealed class ExecutionWatch : IDisposable
         Volatile.Write(ref began, Clock.Timestamp);
     }
 
+    public void BeginQueries()
+    {
+        position = --queries;
+        Volatile.Write(ref began, Clock.Timestamp);
+    }
+
     public void End()
     {
         var time = Age;
         Volatile.Write(ref began, 0);
-        Record(0);
-        Total += time;
-        if (time >= SlowTime && limiter.Allows(TimeSpan.FromMilliseconds(Clock.Milliseconds)))
+        var isReported = time >= SlowTime && limiter.Allows(TimeSpan.FromMilliseconds(Clock.Milliseconds));
+        if (position > 0)
+        {
+            Record(0);
+            Total += time;
+        }
+
+        if (isReported && position > 0)
         {
             ReplicationLog.Slow(logger, node, position, (long)time.TotalMilliseconds);
+        }
+        else if (isReported)
+        {
+            ReplicationLog.SlowQuery(logger, node, (long)time.TotalMilliseconds);
         }
     }
 
@@ -121,12 +139,20 @@ internal sealed class ExecutionWatch : IDisposable
     private void ReportHang()
     {
         if (
-            Age >= HangTime
-            && Volatile.Read(ref position) is var batch
-            && Interlocked.Exchange(ref reportedHang, batch) != batch
+            Age < HangTime
+            || Volatile.Read(ref position) is var batch && Interlocked.Exchange(ref reportedHang, batch) == batch
         )
         {
-            ReplicationLog.Hangs(logger, node, batch, (long)Age.TotalSeconds);
+            return;
+        }
+
+        if (reportedHang > 0)
+        {
+            ReplicationLog.Hangs(logger, node, reportedHang, (long)Age.TotalSeconds);
+        }
+        else
+        {
+            ReplicationLog.QueryHangs(logger, node, (long)Age.TotalSeconds);
         }
     }
 }

@@ -10,19 +10,48 @@ using Mommie.Runtime.Nodes;
 namespace Mommie.Replication.Replicas;
 
 /// <summary>A batch of queries that waits at a replica.</summary>
-/// <param name="Queries">The queries.</param>
-/// <param name="Barrier">The position from which they may run; null if they need a round of reads.</param>
-internal sealed record PendingRead(List<Call> Queries, long? Barrier)
+internal sealed class PendingRead(List<Call> queries)
 {
-    /// <summary>The answers, or why there are none. Whoever gives up completes it.</summary>
+    private int claim;
+
+    private enum Claim
+    {
+        None,
+        Begun,
+        Withdrawn,
+    }
+
+    public List<Call> Queries => queries;
+
+    /// <summary>The position from which they may run; null if they need a round of reads.</summary>
+    public long? Barrier { get; set; }
+
+    /// <summary>The least service time that their state may have, so that calls which timed out before cannot run after them.</summary>
+    public long Time { get; set; }
+
+    /// <summary>The answers, or why there are none.</summary>
     public TaskCompletionSource<Answer> Answer { get; } = new(Tasks.Asynchronous);
+
+    public bool HasBegun => Volatile.Read(ref claim) == (int)Claim.Begun;
+
+    public bool IsWithdrawn => Volatile.Read(ref claim) == (int)Claim.Withdrawn;
+
+    /// <summary>Of this and <see cref="TryWithdraw"/>, only the first succeeds: queries that run are also answered.</summary>
+    public bool TryBegin() => Interlocked.CompareExchange(ref claim, (int)Claim.Begun, 0) == 0;
+
+    public bool TryWithdraw() => Interlocked.CompareExchange(ref claim, (int)Claim.Withdrawn, 0) == 0;
 }
 
 /// <summary>
 /// Runs queries once the replica's state reflects every write that was answered before they arrived. One round of reads is
 /// open at a time, and the next serves all that arrive meanwhile. Runs on the event loop.
 /// </summary>
-internal sealed class ReadQueue(ExtensionHost host, ServiceProtocol protocol, ReplicatedState state)
+internal sealed class ReadQueue(
+    ExtensionHost host,
+    ServiceProtocol protocol,
+    ReplicatedState state,
+    Func<List<Call>, List<Answer>> query
+)
 {
     private readonly List<(PendingRead Read, long Round)> waiting = [];
     private long requested;
@@ -50,7 +79,7 @@ internal sealed class ReadQueue(ExtensionHost host, ServiceProtocol protocol, Re
         hasTurned = true;
         if (waiting.Count > 0)
         {
-            waiting.RemoveAll(entry => entry.Read.Answer.Task.IsCompleted || TryServe(entry.Read, entry.Round));
+            waiting.RemoveAll(entry => entry.Read.IsWithdrawn || TryServe(entry.Read, entry.Round));
             BeginRoundIfDue();
         }
     }
@@ -73,14 +102,17 @@ internal sealed class ReadQueue(ExtensionHost host, ServiceProtocol protocol, Re
         }
 
         var answer =
-            state.Epoch?.Record.Phase == Phase.Serving ? Run(read.Queries) : new Answer(AnswerStatus.Retry, default);
+            state.Epoch?.Record.Phase != Phase.Serving ? new Answer(AnswerStatus.Retry, default)
+            : state.Sessions.Clock.Now < read.Time ? new(AnswerStatus.Late, default)
+            : read.TryBegin() ? Run(read.Queries)
+            : new(AnswerStatus.Retry, default);
         host.AfterFlush(() => read.Answer.TrySetResult(answer));
         return true;
     }
 
     private Answer Run(List<Call> queries)
     {
-        var answers = state.Query(queries);
+        var answers = query(queries);
         var buffer = new ArrayBufferWriter<byte>(1 + Answer.SizeOf(answers));
         Answer.WriteAll(buffer, answers);
         return Answer.Ok(buffer.WrittenMemory);

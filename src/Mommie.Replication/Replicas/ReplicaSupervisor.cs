@@ -38,6 +38,9 @@ internal sealed class ReplicaSupervisor(
 
     private static readonly TimeSpan BusyDigestPeriod = TimeSpan.FromSeconds(5);
 
+    // Replicas send each other a report in every beat.
+    private static readonly TimeSpan SilenceTime = TimeSpan.FromMilliseconds(1500);
+
     private readonly ReplicaFiles files = new(keys.DirectoryOf(name));
     private readonly DigestQuorum digests = new(name, keys.Replicas, keys.Protocol.Witnesses(keys.Replicas.Count));
     private readonly HashSet<Principal> peers = [.. keys.Replicas.Where(r => r != name).Select(r => new Principal(r))];
@@ -52,8 +55,8 @@ internal sealed class ReplicaSupervisor(
     private Principal? followed;
     private long? reported;
     private long executedBytes;
-    private long stateBytes;
     private long digested;
+    private bool hasNewLink;
     private TimeSpan digestedAt;
     private TimeSpan digestPause;
 
@@ -66,7 +69,7 @@ internal sealed class ReplicaSupervisor(
     public void Attach(ExtensionHost host)
     {
         var timing = new ExecutionWatch(files, name, logger);
-        (this.host, watch, reads) = (host, timing, new(host, keys.Protocol, state));
+        (this.host, watch, reads) = (host, timing, new(host, keys.Protocol, state, WatchedQuery));
         busy = keys.Protocol.Family == ReplicationProtocol.Raft ? new(host, peers) : null;
         state.Observer = Vouch;
         host.Meter.CreateObservableCounter(
@@ -116,20 +119,26 @@ internal sealed class ReplicaSupervisor(
         return result;
     }
 
-    public PagedValue Snapshot()
-    {
-        var snapshot = state.Snapshot();
-        stateBytes = snapshot.Length;
-        return snapshot;
-    }
+    public PagedValue Snapshot() => state.Snapshot();
 
     public Action CaptureReset() => state.CaptureReset() + Show;
 
     /// <inheritdoc cref="ReadQueue"/>
     public void Read(PendingRead read) => reads!.Add(read);
 
+    /// <summary>Whether a leader has somebody to yield to. Yielding to a replica that is down would cost a further view change.</summary>
+    public bool HasSuccessor() =>
+        keys.Protocol.SuccessorOf(name, replicas) is not { } next || view.Peers.Contains(next);
+
     /// <summary>Asks a leader to hand over.</summary>
-    public void Transfer() => Host.Call(keys.Protocol.Transfer!);
+    public void Transfer()
+    {
+        ShowPeers();
+        if (HasSuccessor())
+        {
+            Host.Call(keys.Protocol.Transfer!);
+        }
+    }
 
     public void Emitted(NodeCall output) => reads!.Confirm(output);
 
@@ -137,7 +146,12 @@ internal sealed class ReplicaSupervisor(
     {
         reads!.Turned();
         view.ShowLeader(Leader);
-        if (executedBytes > Math.Max(MinCheckpointBytes, stateBytes / 8) && keys.Protocol.Checkpoint is { } checkpoint)
+        if (hasNewLink)
+        {
+            ShowPeers();
+        }
+
+        if (executedBytes > Math.Max(MinCheckpointBytes, state.Bytes / 8) && keys.Protocol.Checkpoint is { } checkpoint)
         {
             executedBytes = 0;
             Host.Call(checkpoint);
@@ -158,7 +172,11 @@ internal sealed class ReplicaSupervisor(
     public void Published(WireStatement statement) => followed = keys.Protocol.FollowedBy(statement) ?? followed;
 
     // A replica of the first release cannot run format 2, and closes a link on which a report comes.
-    public byte[]? GreetingFor(Principal peer) => IsChecked && peers.Contains(peer) ? Report(state.Position) : null;
+    public byte[]? GreetingFor(Principal peer)
+    {
+        hasNewLink = true;
+        return IsChecked && peers.Contains(peer) ? Report(state.Position) : null;
+    }
 
     public void Receive(Principal peer, ReadOnlySpan<byte> report)
     {
@@ -198,6 +216,8 @@ internal sealed class ReplicaSupervisor(
         }
 
         reported = state.Position;
+        view.ShowFigures(state);
+        ShowPeers();
     }
 
     public void Replay(ReadOnlySpan<byte> entry)
@@ -229,8 +249,19 @@ internal sealed class ReplicaSupervisor(
         }
     }
 
+    private void ShowPeers()
+    {
+        hasNewLink = false;
+        view.ShowPeers([
+            .. Host.HeardWithin(IsChecked ? SilenceTime : TimeSpan.MaxValue)
+                .Where(peers.Contains)
+                .Select(peer => peer.Name),
+        ]);
+    }
+
     private void Show()
     {
+        view.ShowFigures(state);
         if (EpochView.Of(state) is { } current && !current.IsSameAs(shown))
         {
             shown = current;
@@ -256,6 +287,21 @@ internal sealed class ReplicaSupervisor(
         finally
         {
             busy?.End();
+        }
+    }
+
+    private List<Answer> WatchedQuery(List<Call> queries)
+    {
+        watch!.BeginQueries();
+        busy?.Begin();
+        try
+        {
+            return state.Query(queries);
+        }
+        finally
+        {
+            busy?.End();
+            watch.End();
         }
     }
 

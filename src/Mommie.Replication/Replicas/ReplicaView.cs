@@ -1,7 +1,8 @@
-using System.Collections.Immutable;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Handovers;
+using Mommie.Replication.Network;
+using Mommie.Replication.Sessions;
 using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Wire;
 
@@ -12,13 +13,22 @@ internal sealed record EpochView(
     EpochRecord Record,
     PagedValue? Pinned,
     StagedState? Staged,
-    ImmutableSortedDictionary<string, byte[]> Callers
+    CallerRegistry Callers,
+    bool IsFormat4
 )
 {
     public static EpochView? Of(ReplicatedState state) =>
-        state.Epoch is { } epoch ? new(epoch.Record, epoch.Pinned, epoch.Staged, state.Sessions.Callers) : null;
+        state.Epoch is { } epoch
+            ? new(epoch.Record, epoch.Pinned, epoch.Staged, state.Sessions.Callers, state.Sessions.IsFormat4)
+            : null;
 
-    public bool IsSameAs(EpochView? other) => ReferenceEquals(Record, other?.Record) && Callers == other.Callers;
+    public bool IsSameAs(EpochView? other) =>
+        ReferenceEquals(Record, other?.Record)
+        && ReferenceEquals(Callers, other.Callers)
+        && IsFormat4 == other.IsFormat4;
+
+    /// <inheritdoc cref="CallerRegistry.KeyOf"/>
+    public byte[]? KeyOf(string caller) => Callers.KeyOf(caller, Record.Own.Configuration);
 }
 
 /// <summary>Carries a replica's durable state from its event loop to its host.</summary>
@@ -27,7 +37,11 @@ internal sealed class ReplicaView(Action changed)
 {
     private volatile EpochView? current;
     private volatile string? leader;
+    private volatile IReadOnlyList<string> peers = [];
     private long stepBegan;
+    private long position;
+    private long time;
+    private long stateBytes;
 
     /// <summary>Null before format 3.</summary>
     public EpochView? Current => current;
@@ -35,10 +49,24 @@ internal sealed class ReplicaView(Action changed)
     /// <summary>The replica that leads, as far as this one knows.</summary>
     public string? Leader => leader;
 
+    /// <summary>The replicas that it has just heard from.</summary>
+    public IReadOnlyList<string> Peers => peers;
+
     public AnswerBoard Answers { get; } = new();
+
+    /// <summary>Pulsed when a credential may have changed.</summary>
+    public Signal CallersChanged { get; } = new();
 
     /// <summary>How long the handover to a successor has been at its present step.</summary>
     public TimeSpan StepAge => Clock.Since(Volatile.Read(ref stepBegan));
+
+    /// <summary>This and the next two follow each batch. That is committed, but need not be on this replica's disk yet.</summary>
+    public long Position => Volatile.Read(ref position);
+
+    /// <summary>The service's time.</summary>
+    public long Time => Volatile.Read(ref time);
+
+    public long StateBytes => Volatile.Read(ref stateBytes);
 
     public void Show(EpochView view)
     {
@@ -47,8 +75,21 @@ internal sealed class ReplicaView(Action changed)
             Volatile.Write(ref stepBegan, Clock.Timestamp);
         }
 
+        var hasOtherCallers = !ReferenceEquals(view.Callers, current?.Callers);
         current = view;
+        if (hasOtherCallers)
+        {
+            CallersChanged.Pulse();
+        }
+
         changed();
+    }
+
+    public void ShowFigures(ReplicatedState state)
+    {
+        Volatile.Write(ref position, state.Position);
+        Volatile.Write(ref time, state.Sessions.Clock.Now);
+        Volatile.Write(ref stateBytes, state.Bytes);
     }
 
     public void ShowLeader(string? name)
@@ -56,6 +97,15 @@ internal sealed class ReplicaView(Action changed)
         if (name != leader)
         {
             leader = name;
+            changed();
+        }
+    }
+
+    public void ShowPeers(IReadOnlyList<string> names)
+    {
+        if (!names.SequenceEqual(peers))
+        {
+            peers = names;
             changed();
         }
     }

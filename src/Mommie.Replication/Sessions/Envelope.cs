@@ -23,11 +23,13 @@ internal sealed record Envelope(string Caller, Guid Session, long Sequence, long
     public static byte[] DigestOf(ReadOnlySpan<byte> encoded) =>
         SHA256.HashData(encoded[ClockBytes..^SigningKey.SignatureBytes]);
 
-    public static bool IsSignedBy(ReadOnlySpan<byte> encoded, byte[] digest, byte[]? key) =>
-        SigningKey.Verify(key, Purpose.Call, digest, encoded[^SigningKey.SignatureBytes..]);
+    /// <summary>A signature that names no epoch would also be valid at any other service that knows the key.</summary>
+    public static bool IsSignedBy(ReadOnlySpan<byte> encoded, byte[] digest, byte[]? key, Epoch? epoch) =>
+        SigningKey.Verify(key, PurposeFor(epoch), TextOf(digest, epoch), encoded[^SigningKey.SignatureBytes..]);
 
-    public static void Sign(Span<byte> encoded, byte[] digest, SigningKey key) =>
-        key.Sign(Purpose.Call, digest).CopyTo(encoded[^SigningKey.SignatureBytes..]);
+    /// <inheritdoc cref="IsSignedBy"/>
+    public static void Sign(Span<byte> encoded, byte[] digest, SigningKey key, Epoch? epoch) =>
+        key.Sign(PurposeFor(epoch), TextOf(digest, epoch)).CopyTo(encoded[^SigningKey.SignatureBytes..]);
 
     /// <summary>Puts the caller's public key in place of a signature.</summary>
     public static void NameKey(Span<byte> encoded, byte[] key)
@@ -87,6 +89,11 @@ internal sealed record Envelope(string Caller, Guid Session, long Sequence, long
         buffer.Write(stackalloc byte[SigningKey.SignatureBytes]);
         return buffer.WrittenSpan.ToArray();
     }
+
+    private static Purpose PurposeFor(Epoch? epoch) => epoch is null ? Purpose.Call : Purpose.EpochCall;
+
+    private static byte[] TextOf(byte[] digest, Epoch? epoch) =>
+        [.. digest, .. Encoding.ASCII.GetBytes(epoch?.Id ?? "")];
 }
 
 /// <summary>The payload of the answer to an envelope. Calls beyond the last answer were not executed.</summary>

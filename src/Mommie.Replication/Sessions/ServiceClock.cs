@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Text;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Runtime.Modules.Platform;
@@ -10,41 +9,88 @@ namespace Mommie.Replication.Sessions;
 /// The replicated time, in Unix milliseconds, by which deadlines pass and sessions expire. It is the highest that t + 1 hosts
 /// have reported, so Byzantine ones cannot advance it. At-most-once execution does not depend on it.
 /// </summary>
+/// <remarks>
+/// In format 4 a report that was delayed cannot take the time back, or a deadline that a read has seen pass could come to life
+/// again. Only a quorum of hosts can, and they ask for that only when a clock has been wrong.
+/// </remarks>
 internal sealed class ServiceClock
 {
+    /// <summary>In format 4, a read sees a time that is at most this far behind the clock when the read began.</summary>
+    public const long MaxReadLag = 200;
+
+    /// <summary>A host objects to a time that is further ahead of its clock. This is part of the format.</summary>
+    public const long MaxSkew = 2000;
+
     private const long Latest = 1L << 48;
 
     private readonly SortedDictionary<string, long> ticks = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, long> objections = new(StringComparer.Ordinal);
 
     public static long Local => Clock.Provider.GetUtcNow().ToUnixTimeMilliseconds();
 
     public long Now { get; private set; }
 
-    public static ServiceClock Read(ref ByteCursor cursor)
+    /// <summary>Measures how long a session has been idle. In format 4 a jump of the time adds little to it, and so evicts nobody.</summary>
+    public long Elapsed { get; private set; }
+
+    public bool IsFormat4 { get; set; }
+
+    public static ServiceClock Read(ref ByteCursor cursor, bool isFormat4)
     {
-        var clock = new ServiceClock { Now = cursor.ReadInt64() };
-        for (var count = cursor.ReadInt32(); count > 0; count--)
+        var clock = new ServiceClock { Now = cursor.ReadInt64(), IsFormat4 = isFormat4 };
+        cursor.ReadNumbers(clock.ticks);
+        clock.Elapsed = isFormat4 ? cursor.ReadInt64() : clock.Now;
+        if (isFormat4)
         {
-            clock.ticks[cursor.ReadText()] = cursor.ReadInt64();
+            cursor.ReadNumbers(clock.objections);
         }
 
         return clock;
     }
 
-    /// <summary>A lane's latest tick replaces its earlier one, so a clock that was once wrong does no lasting harm.</summary>
+    /// <summary>Whether the time only rises. Where the lanes belong to callers, each one's latest report replaces its last.</summary>
+    public bool IsMonotonic(Configuration configuration) => IsFormat4 && !configuration.HasClientLanes;
+
     public void Tick(string lane, long time, Configuration configuration)
     {
-        ticks[lane] = Math.Clamp(time, 0, Latest);
+        var isMonotonic = IsMonotonic(configuration);
+        ticks[lane] = Math.Clamp(time, isMonotonic ? ticks.GetValueOrDefault(lane) : 0, Latest);
         var hosts = configuration.HasClientLanes
             ? ticks.Values
             : configuration.Members.Select(m => m.Lanes.Select(l => ticks.GetValueOrDefault(l)).DefaultIfEmpty().Max());
-        Now = hosts.OrderDescending().ElementAtOrDefault(configuration.MaxByzantine);
+        var now = Math.Max(
+            hosts.OrderDescending().ElementAtOrDefault(configuration.MaxByzantine),
+            isMonotonic ? Now : 0
+        );
+        Elapsed = IsFormat4 ? Elapsed + Math.Clamp(now - Now, 0, SessionTable.IdleMilliseconds / 10) : now;
+        Now = now;
+        if (objections.Count > 0 && time >= Now - MaxSkew && HostOf(lane, configuration) is { } host)
+        {
+            objections.Remove(host);
+        }
     }
 
-    /// <summary>Keeps the time, and replaces the lanes with those of a new epoch.</summary>
+    /// <summary>Notes a host's objection. With those of a quorum, the time goes back to what t + 1 of them have at least.</summary>
+    public void Rewind(string lane, long time, Configuration configuration)
+    {
+        if (time >= Now - MaxSkew || HostOf(lane, configuration) is not { } host)
+        {
+            return;
+        }
+
+        objections[host] = Math.Max(time, 0);
+        if (objections.Count >= Configuration.QuorumOf(configuration.Members.Count, configuration.MaxByzantine))
+        {
+            Now = objections.Values.OrderDescending().ElementAt(configuration.MaxByzantine);
+            HandOver(configuration);
+        }
+    }
+
+    /// <summary>Keeps the time, and forgets all reports but that.</summary>
     public void HandOver(Configuration configuration)
     {
         ticks.Clear();
+        objections.Clear();
         foreach (var lane in configuration.Members.SelectMany(member => member.Lanes))
         {
             ticks[lane] = Now;
@@ -54,11 +100,14 @@ internal sealed class ServiceClock
     public void WriteTo(ArrayBufferWriter<byte> buffer)
     {
         buffer.WriteInt64(Now);
-        buffer.WriteInt32(ticks.Count);
-        foreach (var (lane, time) in ticks)
+        buffer.WriteNumbers(ticks);
+        if (IsFormat4)
         {
-            buffer.WriteBlock(Encoding.UTF8.GetBytes(lane));
-            buffer.WriteInt64(time);
+            buffer.WriteInt64(Elapsed);
+            buffer.WriteNumbers(objections);
         }
     }
+
+    private static string? HostOf(string lane, Configuration configuration) =>
+        configuration.Members.FirstOrDefault(member => member.Lanes.Contains(lane))?.Name;
 }

@@ -1,6 +1,4 @@
 using System.Buffers;
-using System.Collections.Immutable;
-using System.Text;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Messages;
@@ -15,21 +13,24 @@ namespace Mommie.Replication.Sessions;
 /// </summary>
 internal sealed class SessionTable
 {
-    // These are part of the format: replicas must evict alike.
-    public static int MaxSessions => (int)Simulated.Limit("sessions", 4096, 2);
+    // Begins the first page in format 4, where format 3 has a count.
+    private const long Format4Mark = -4;
+
+    private readonly Dictionary<(string Caller, Guid Id), Place> sessions = [];
+    private readonly Pool all = new();
+    private readonly Dictionary<string, Pool> byCaller = [];
+
+    // The value of Executed when the most recently used of all evicted sessions was last used. In format 4 it counts only idle
+    // sessions, and a credential whose own have displaced each other has a later horizon for itself.
+    private long horizon;
+    private readonly SortedDictionary<string, long> horizons = new(StringComparer.Ordinal);
+
+    // These three are part of the format: replicas must evict alike. In format 4, the first two apply to each credential.
+    public static int MaxSessions => (int)Simulated.Limit("sessions", 4096, 1);
 
     public static long MaxAnswerBytes => Simulated.Limit("answers", 32 << 20, 4 << 10);
 
     public static long IdleMilliseconds => Simulated.Limit("idleness", 10 * 60 * 1000, 6000);
-
-    private static int SmallAnswerBytes => (int)(MaxAnswerBytes / MaxSessions / 2);
-
-    private readonly Dictionary<(string Caller, Guid Id), LinkedListNode<Session>> sessions = [];
-    private readonly LinkedList<Session> byAge = [];
-    private long answerBytes;
-
-    // The value of Executed when the most recently used of all evicted sessions was last used.
-    private long horizon;
 
     /// <summary>How many envelopes have been executed, in all epochs.</summary>
     public long Executed { get; private set; }
@@ -38,24 +39,27 @@ internal sealed class SessionTable
 
     public ServiceClock Clock { get; private init; } = new();
 
-    /// <summary>The public keys of all credentials but the operator's.</summary>
-    public ImmutableSortedDictionary<string, byte[]> Callers { get; private set; } =
-        ImmutableSortedDictionary.Create<string, byte[]>(StringComparer.Ordinal);
+    public CallerRegistry Callers { get; set; } = CallerRegistry.Empty;
+
+    public bool IsFormat4 => Clock.IsFormat4;
 
     public static SessionTable Restore(IReadOnlyList<Page> pages)
     {
         var cursor = new ByteCursor(pages[0].Bytes);
+        var first = cursor.ReadInt64();
+        var isFormat4 = first == Format4Mark;
         var table = new SessionTable
         {
-            Executed = cursor.ReadInt64(),
+            Executed = isFormat4 ? cursor.ReadInt64() : first,
             horizon = cursor.ReadInt64(),
-            Clock = ServiceClock.Read(ref cursor),
+            Clock = ServiceClock.Read(ref cursor, isFormat4),
         };
-        while (!cursor.IsAtEnd)
+        if (isFormat4)
         {
-            table.Admit([new(cursor.ReadText(), cursor.ReadBlock().ToArray())]);
+            cursor.ReadNumbers(table.horizons);
         }
 
+        table.Callers = CallerRegistry.Read(ref cursor, isFormat4);
         foreach (var page in pages.Skip(1))
         {
             table.Add(Session.Read(page));
@@ -64,14 +68,9 @@ internal sealed class SessionTable
         return table;
     }
 
-    /// <summary>Adds, replaces and revokes credentials.</summary>
-    public void Admit(IEnumerable<Caller> callers)
-    {
-        foreach (var (name, key) in callers)
-        {
-            Callers = key is null ? Callers.Remove(name) : Callers.SetItem(name, key);
-        }
-    }
+    /// <param name="oldCallers">The credentials that callers of format 3 may hold.</param>
+    public void EnterFormat4(IEnumerable<Caller> oldCallers) =>
+        (Clock.IsFormat4, Callers) = (true, Callers.WithOld(oldCallers));
 
     /// <summary>Executes an authenticated envelope at most once. One without calls only asks for a receipt.</summary>
     public Answer Execute(Envelope envelope, Func<List<Answer>> run)
@@ -81,11 +80,11 @@ internal sealed class SessionTable
             return Answer.Ok(new Receipt(Executed, Clock.Now, []).Encode());
         }
 
-        var known = sessions.GetValueOrDefault((envelope.Caller, envelope.Session));
-        if (known is null ? envelope.Since < horizon : envelope.Sequence <= known.Value.Sequence)
+        var known = sessions.GetValueOrDefault((envelope.Caller, envelope.Session))?.Session;
+        if (known is null ? envelope.Since < HorizonOf(envelope.Caller) : envelope.Sequence <= known.Sequence)
         {
-            return known?.Value is { Receipt.IsEmpty: false } last && last.Sequence == envelope.Sequence
-                ? Answer.Ok(last.Receipt)
+            return known is { Receipt.IsEmpty: false } && known.Sequence == envelope.Sequence
+                ? Answer.Ok(known.Receipt)
                 : new(AnswerStatus.Expired, default);
         }
 
@@ -96,56 +95,119 @@ internal sealed class SessionTable
             Remove(known);
         }
 
-        Add(new(envelope.Caller, envelope.Session, envelope.Sequence, Executed, Clock.Now, receipt));
-        Evict();
+        Add(new(envelope.Caller, envelope.Session, envelope.Sequence, Executed, Clock.Elapsed, receipt));
+        EvictIdle();
+        MakeRoom(IsFormat4 ? byCaller[envelope.Caller] : all);
         return Answer.Ok(receipt);
     }
 
     public IReadOnlyList<Page> Snapshot()
     {
         var header = new ArrayBufferWriter<byte>();
+        if (IsFormat4)
+        {
+            header.WriteInt64(Format4Mark);
+        }
+
         header.WriteInt64(Executed);
         header.WriteInt64(horizon);
         Clock.WriteTo(header);
-        foreach (var (name, key) in Callers)
+        if (IsFormat4)
         {
-            header.WriteBlock(Encoding.UTF8.GetBytes(name));
-            header.WriteBlock(key);
+            header.WriteNumbers(horizons);
         }
 
-        return [new(header.WrittenSpan.ToArray()), .. byAge.Select(session => session.Page)];
+        Callers.WriteTo(header, IsFormat4);
+        return [new(header.WrittenSpan.ToArray()), .. all.ByAge.Select(place => place.Session.Page)];
     }
+
+    private long HorizonOf(string caller) => Math.Max(horizon, horizons.GetValueOrDefault(caller));
 
     private void Add(Session session)
     {
-        sessions[(session.Caller, session.Id)] = byAge.AddLast(session);
-        answerBytes += session.Receipt.Length;
+        var own = byCaller.TryGetValue(session.Caller, out var pool) ? pool : byCaller[session.Caller] = new();
+        var place = sessions[(session.Caller, session.Id)] = new(session, own);
+        (place.InAll, place.InOwn) = (all.ByAge.AddLast(place), own.ByAge.AddLast(place));
+        Charge(place, session.Receipt.Length);
     }
 
-    private void Remove(LinkedListNode<Session> node)
+    private void Remove(Session session)
     {
-        sessions.Remove((node.Value.Caller, node.Value.Id));
-        byAge.Remove(node);
-        answerBytes -= node.Value.Receipt.Length;
+        sessions.Remove((session.Caller, session.Id), out var place);
+        all.ByAge.Remove(place!.InAll!);
+        place.Own.ByAge.Remove(place.InOwn!);
+        Charge(place, -session.Receipt.Length);
+    }
+
+    private void Charge(Place place, long bytes)
+    {
+        all.AnswerBytes += bytes;
+        place.Own.AnswerBytes += bytes;
+    }
+
+    private void EvictIdle()
+    {
+        while (
+            all.ByAge.First?.Value is { Session: var oldest, Own: var own }
+            && Clock.Elapsed - oldest.Time > IdleMilliseconds
+        )
+        {
+            horizon = oldest.LastUse;
+            Remove(oldest);
+
+            // The common horizon has now passed all that this credential has lost.
+            if (own.ByAge.Count == 0)
+            {
+                byCaller.Remove(oldest.Caller);
+                horizons.Remove(oldest.Caller);
+            }
+        }
     }
 
     // Large answers go before their sessions, so that a few callers cannot end the sessions of all others.
-    private void Evict()
+    private void MakeRoom(Pool pool)
     {
-        while (byAge.First is { } oldest && (Count > MaxSessions || Clock.Now - oldest.Value.Time > IdleMilliseconds))
+        while (pool.ByAge.Count > MaxSessions && pool.ByAge.First!.Value.Session is var oldest)
         {
-            horizon = oldest.Value.LastUse;
+            if (IsFormat4)
+            {
+                horizons[oldest.Caller] = oldest.LastUse;
+            }
+            else
+            {
+                horizon = oldest.LastUse;
+            }
+
             Remove(oldest);
         }
 
-        for (var node = byAge.First; node is not null && answerBytes > MaxAnswerBytes; node = node.Next)
+        for (var node = pool.ByAge.First; node is not null && pool.AnswerBytes > MaxAnswerBytes; node = node.Next)
         {
-            if (node.Value is var large && large.Receipt.Length > SmallAnswerBytes)
+            if (node.Value.Session is var large && large.Receipt.Length > MaxAnswerBytes / MaxSessions / 2)
             {
-                answerBytes -= large.Receipt.Length;
-                node.Value = new(large.Caller, large.Id, large.Sequence, large.LastUse, large.Time, default);
+                Charge(node.Value, -large.Receipt.Length);
+                node.Value.Session = new(large.Caller, large.Id, large.Sequence, large.LastUse, large.Time, default);
             }
         }
+    }
+
+    /// <summary>Sessions that compete for room: all, or those of one credential.</summary>
+    private sealed class Pool
+    {
+        public LinkedList<Place> ByAge { get; } = [];
+
+        public long AnswerBytes { get; set; }
+    }
+
+    private sealed class Place(Session session, Pool own)
+    {
+        public Session Session { get; set; } = session;
+
+        public Pool Own => own;
+
+        public LinkedListNode<Place>? InAll { get; set; }
+
+        public LinkedListNode<Place>? InOwn { get; set; }
     }
 
     private sealed record Session(
@@ -174,7 +236,7 @@ internal sealed class SessionTable
         private Page Encode()
         {
             var buffer = new ArrayBufferWriter<byte>(Caller.Length + 48 + Receipt.Length);
-            buffer.WriteBlock(Encoding.UTF8.GetBytes(Caller));
+            buffer.WriteText(Caller);
             buffer.Write(Id.ToByteArray());
             buffer.WriteInt64(Sequence);
             buffer.WriteInt64(LastUse);

@@ -16,6 +16,7 @@ internal sealed class Transport(ChannelIdentity? identity, EventLoop loop, TimeS
 {
     private const int PreambleSize = 8;
 
+    private readonly ChannelIdentity? identity = identity;
     private readonly ChannelOptions? channel = identity is null ? null : new(identity);
 
     private static ReadOnlySpan<byte> Plain => "MOMMIE\0p"u8;
@@ -218,5 +219,7 @@ internal sealed class Transport(ChannelIdentity? identity, EventLoop loop, TimeS
     }
 
     private ChannelOptions Channel =>
-        channel ?? throw new HandshakeException("the deployment asks for TLS, and this node has no certificate");
+        identity?.Lapse(DateTimeOffset.UtcNow) is { } lapse
+            ? throw new HandshakeException(lapse)
+            : channel ?? throw new HandshakeException("the deployment asks for TLS, and this node has no certificate");
 }

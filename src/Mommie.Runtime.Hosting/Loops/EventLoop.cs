@@ -170,7 +170,8 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
         }
     }
 
-    private static void Queue(SendOrPostCallback callback, object? state) => Tasks.Queue(() => callback(state));
+    private void Queue(SendOrPostCallback callback, object? state) =>
+        (simulated is null ? (Action<Action>)Tasks.Queue : simulated.Queue)(() => callback(state));
 
     private void Wake()
     {

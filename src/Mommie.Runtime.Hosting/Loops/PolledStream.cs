@@ -13,6 +13,7 @@ internal sealed class PolledStream : AsyncStream, IPolled
     private readonly EventLoop loop;
     private readonly Poller poller;
     private readonly Socket socket;
+    private volatile bool isEnding;
     private readonly int descriptor;
     private readonly Readiness readable;
     private readonly Readiness writable;
@@ -68,9 +69,11 @@ internal sealed class PolledStream : AsyncStream, IPolled
     public override void Divert(Action<ReadOnlySpan<byte>> to) => diverted = to;
 
     /// <inheritdoc/>
-    public void Changed()
+    public void Changed(bool hasEnded)
     {
-        if (diverted is null || isClosed || !readable.IsAwaited || !Drain(diverted))
+        // The last data and the end can share one edge, so from then on a short read no longer means that nothing is left.
+        isEnding |= hasEnded;
+        if (diverted is null || isClosed || isEnding || !readable.IsAwaited || !Drain(diverted))
         {
             readable.Set();
         }
@@ -98,7 +101,7 @@ internal sealed class PolledStream : AsyncStream, IPolled
                 continue;
             }
 
-            if (count == buffer.Length || count == 0)
+            if (count == buffer.Length || count == 0 || isEnding)
             {
                 // Who gets less than there is room for has got everything: more is a change.
                 readable.Set();
@@ -144,7 +147,7 @@ internal sealed class PolledStream : AsyncStream, IPolled
             socket.Dispose();
 
             // Who waits for it is told of the end when whoever disposes of it has done its work.
-            loop.Post(_ => Changed(), null);
+            loop.Post(_ => Changed(hasEnded: false), null);
         }
 
         base.Dispose(disposing);

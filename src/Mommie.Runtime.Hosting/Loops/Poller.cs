@@ -9,7 +9,8 @@ namespace Mommie.Runtime.Hosting.Loops;
 internal interface IPolled
 {
     /// <summary>Reads and writes as far as it can; called on the loop.</summary>
-    void Changed();
+    /// <param name="hasEnded">Whether the other end has closed, or the connection has failed. No further edge tells of that.</param>
+    void Changed(bool hasEnded);
 }
 
 /// <summary>
@@ -26,6 +27,7 @@ internal sealed class Poller : IDisposable
     private const int Remove = 2;
     private const uint In = 0x1;
     private const uint Out = 0x4;
+    private const uint Broken = 0x8 | 0x10;
     private const uint HungUp = 0x2000;
     private const uint EdgeTriggered = 1u << 31;
     private const int CloseOnExec = 0x80000;
@@ -113,7 +115,9 @@ internal sealed class Poller : IDisposable
             // The alarm is never read: each write is an edge, and its counter has 64 bits.
             if (polled.TryGetValue(descriptor, out var owner))
             {
-                owner.Changed();
+                owner.Changed(
+                    (BinaryPrimitives.ReadUInt32LittleEndian(events.AsSpan(i * EventSize)) & (HungUp | Broken)) != 0
+                );
             }
         }
 

@@ -83,6 +83,12 @@ internal sealed class ExtensionHost(INodeExtension extension, Node node, ILoop l
         }
     }
 
+    /// <summary>The peers with an open link on which something has arrived lately.</summary>
+    public IEnumerable<Principal> HeardWithin(TimeSpan time) =>
+        from outbox in node.Outboxes
+        where outbox.Link is { Closed: null } link && loop.Now - link.LastReceived < time
+        select outbox.Verifier;
+
     /// <summary>Delays every timer of a node with a write-ahead log, by stopping its clock for a while.</summary>
     public void HoldTimers(TimeSpan time) => durable?.HoldTimers(loop.Now + time);
 

@@ -1,4 +1,7 @@
+using System.Net.Sockets;
 using Microsoft.Extensions.Hosting;
+using Mommie.Runtime.Modules.Logs;
+using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime.Hosting;
 
@@ -9,6 +12,33 @@ public sealed class NodeService(NodeHost node, IHostApplicationLifetime lifetime
 {
     /// <summary>The exit code of a process whose node had to stop: an ASSERT failed, or the application threw.</summary>
     public const int StoppedExitCode = 1;
+
+    /// <summary>
+    /// Call it first in a host's program. A node that may not start, or cannot, then ends the process with its reason and the exit
+    /// code 2. Left unhandled, it would abort: a service manager would restart it for ever, and core dumps would hold its keys.
+    /// </summary>
+    public static void ExitOnFailedStart() =>
+        AppDomain.CurrentDomain.UnhandledException += (_, unhandled) =>
+        {
+            if (
+                unhandled.ExceptionObject
+                is Exception e
+                    and (
+                        SettingException
+                        or LogException
+                        or SnapshotException
+                        or SocketException
+                        or IOException
+                        or InvalidDataException
+                        or UnauthorizedAccessException
+                        or NotSupportedException
+                    )
+            )
+            {
+                Console.Error.WriteLine(e.Message);
+                Environment.Exit(2);
+            }
+        };
 
     /// <inheritdoc/>
     public async Task StartAsync(CancellationToken cancellationToken)

@@ -47,6 +47,18 @@ public sealed class ChannelIdentity : IDisposable
         authority?.Dispose();
     }
 
+    /// <summary>Why the certificate is not valid at a time; null if it is. The dates of a pinned key do not matter.</summary>
+    internal string? Lapse(DateTimeOffset now)
+    {
+        var (from, until) = (new DateTimeOffset(Certificate.NotBefore), new DateTimeOffset(Certificate.NotAfter));
+        var name = Certificate.GetNameInfo(X509NameType.SimpleName, false);
+        return authority is null ? null
+            : now > until
+                ? $"the certificate of {name} has expired on {until:u}: make new keys, or correct this machine's clock"
+            : now < from ? $"the certificate of {name} is not valid before {from:u}: correct this machine's clock"
+            : null;
+    }
+
     /// <summary>The SHA-256 of a SubjectPublicKeyInfo, in hexadecimal.</summary>
     internal static string PinOf(byte[] publicKey) => Convert.ToHexStringLower(SHA256.HashData(publicKey));
 }

@@ -286,6 +286,8 @@ public sealed class NodeDirectory : IDisposable
         var channel = new ChannelIdentity(certificate, authority, pinned ?? []);
         return channel.Recognise(certificate) == new Principal(name)
             ? channel
-            : throw new CryptographicException($"it is no certificate of {name} by the authority of this epoch");
+            : throw new CryptographicException(
+                channel.Lapse(DateTimeOffset.UtcNow) ?? $"it is no certificate of {name} by the authority of this epoch"
+            );
     }
 }

@@ -62,7 +62,7 @@ internal static class Disk
         Check("fsync", path, error == EINVAL ? 0 : error);
     }
 
-    /// <summary>Creates or replaces a file, with mode 0600. After a crash it has its old content or the new one.</summary>
+    /// <summary>Creates or replaces a file, with mode 0600 and the owner of its directory. After a crash it has its old content or the new one.</summary>
     public static void Replace(string path, ReadOnlySpan<byte> content)
     {
         var target = Path.GetFullPath(path);
@@ -73,6 +73,7 @@ internal static class Disk
             {
                 using (var file = OpenPrivate(temporary, FileMode.CreateNew, FileAccess.Write, FileShare.None))
                 {
+                    Owners.Inherit(file.SafeFileHandle, Path.GetDirectoryName(target)!);
                     Write(file.SafeFileHandle, path, 0, content);
                     Sync(file.SafeFileHandle, path);
                 }
@@ -117,6 +118,41 @@ internal static class Disk
         if (!OperatingSystem.IsWindows())
         {
             Check("flock", path, ErrorOf(file, descriptor => Libc.Flock(descriptor, ExclusiveWithoutWaiting)));
+        }
+    }
+
+    /// <summary>Excludes other processes until the result is disposed of. It waits a few seconds for them, and leaves no file behind.</summary>
+    public static FileStream WaitForLock(string path)
+    {
+        const int Attempts = 500;
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                return new(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None, 0, FileOptions.DeleteOnClose);
+            }
+            catch (IOException e) when (attempt < Attempts && e is not DirectoryNotFoundException)
+            {
+                Thread.Sleep(10);
+            }
+        }
+    }
+
+    /// <summary>The space that is left for a directory; <see cref="long.MaxValue"/> if its file system does not say.</summary>
+    public static long FreeBytes(string path)
+    {
+        try
+        {
+            return Simulated.Process?.FreeBytes
+                ?? (
+                    new DriveInfo(Path.GetFullPath(path)) is { TotalSize: > 0 } drive
+                        ? drive.AvailableFreeSpace
+                        : long.MaxValue
+                );
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            return long.MaxValue;
         }
     }
 

@@ -35,6 +35,9 @@ internal interface ISimulatedProcess
 
     /// <inheritdoc cref="Simulated.Limit"/>
     long Limit(string name, long usual, long least);
+
+    /// <inheritdoc cref="Simulated.Wait"/>
+    TimeSpan Wait(TimeSpan usual);
 }
 
 /// <summary>
@@ -51,6 +54,9 @@ internal static class Simulated
 
     /// <summary>A limit that a simulation may shrink, alike for all its processes, so that rare paths become common.</summary>
     public static long Limit(string name, long usual, long least) => Process?.Limit(name, usual, least) ?? usual;
+
+    /// <summary>The same for a long wait, which most simulations shorten since nothing happens in it.</summary>
+    public static TimeSpan Wait(TimeSpan usual) => Process?.Wait(usual) ?? usual;
 
     /// <summary>Meters are global, so a simulated process publishes none.</summary>
     public static Meter UnlessSimulated(this Meter meter)

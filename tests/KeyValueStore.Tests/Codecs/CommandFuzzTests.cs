@@ -72,14 +72,17 @@ public sealed class CommandFuzzTests
                     .GetItems(corpus, BatchSize)
                     .Select(call => call with { Payload = Mutate(random, call.Payload.ToArray()) }),
             ];
+            var allocated = GC.GetAllocatedBytesForCurrentThread();
             executed += DirectReplica.Execute(replica, "c1", batch).Count(answer => answer.Status == AnswerStatus.Ok);
             Assert.True(machine!.Breach is null, $"seed {seed}: {machine.Breach}");
             var restored = DirectReplica.Of(() => new Keeper(), log);
             restored.Restore(replica.Snapshot());
             Assert.Equal(replica.Machine.Snapshot().Count, restored.Machine.Snapshot().Count);
+
+            // The heap is shared with other tests. This includes a copy of the state, and so bounds all that the replica holds.
+            Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - allocated, 0, MaxHeapBytes);
         }
 
-        Assert.InRange(GC.GetTotalMemory(forceFullCollection: false), 0, MaxHeapBytes);
         return executed;
     }
 

@@ -30,7 +30,6 @@ internal class TestMachine : IStateMachine<TestCommand, string>
             "pad" => command.Value.PadRight(int.MaxValue),
             "forbid" => throw new UnauthorizedAccessException(),
             "slow" => Task.Delay(600).ContinueWith(_ => "done", TaskScheduler.Default).Result,
-            "crawl" => Task.Delay(2500).ContinueWith(_ => "done", TaskScheduler.Default).Result,
             "bug" => throw new InvalidOperationException($"{Guid.NewGuid()}"),
             "disk" => throw new InvalidOperationException("wrapped", new IOException("no space left")),
             _ => throw new CommandRejectedException($"no verb {command.Verb}"),

@@ -1,5 +1,6 @@
 using System.Text;
 using Mommie.Replication;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Handovers;
@@ -22,14 +23,21 @@ internal sealed class DirectEpoch
     public static readonly SigningKey CallerKey = new(SigningKey.NewSeed());
 
     private readonly SigningKey[] keys = [.. Enumerable.Range(0, 4).Select(_ => new SigningKey(SigningKey.NewSeed()))];
-    private readonly ReplicatedState state = NewState();
+    private readonly ReplicatedState state;
     private long operatorSequence;
 
     public DirectEpoch(DirectEpoch? predecessor = null, long serial = 1, params Caller[] callers)
-        : this(maxByzantine: 1, predecessor, serial, callers) { }
+        : this(maxByzantine: 1, CodecContext.LatestFormat, predecessor, serial, callers) { }
 
-    public DirectEpoch(int maxByzantine, DirectEpoch? predecessor = null, long serial = 1, params Caller[] callers)
+    public DirectEpoch(
+        int maxByzantine,
+        int format = CodecContext.LatestFormat,
+        DirectEpoch? predecessor = null,
+        long serial = 1,
+        params Caller[] callers
+    )
     {
+        state = NewState(format);
         var configuration = new Configuration
         {
             Format = Configuration.LatestFormat,
@@ -58,10 +66,15 @@ internal sealed class DirectEpoch
     public static Call Command(string verb, string key = "", string value = "") =>
         new(CallKind.ExactCommand, Codec.Json<TestCommand>().Encode(new(verb, key, value)));
 
-    public static Call Enveloped(Envelope envelope, SigningKey? key = null)
+    public Call Enveloped(Envelope envelope, SigningKey? key = null, bool namesEpoch = true)
     {
         var bytes = envelope.Encode();
-        Envelope.Sign(bytes, Envelope.DigestOf(bytes), key ?? CallerKey);
+        Envelope.Sign(
+            bytes,
+            Envelope.DigestOf(bytes),
+            key ?? CallerKey,
+            namesEpoch && state.Sessions.IsFormat4 ? Epoch : null
+        );
         return new(CallKind.Session, bytes);
     }
 
@@ -75,7 +88,7 @@ internal sealed class DirectEpoch
     public CallAnswer Order(Call call, string lane = "lane0", params IEnumerable<Page> attached)
     {
         var op = new PagedValue([.. new CallBatch(-1, default, [call]).Encode().Pages, .. attached]);
-        var restarted = ChecksRestarts ? NewState() : null;
+        var restarted = ChecksRestarts ? NewState(state.Machine.Format) : null;
         restarted?.Restore(state.Snapshot());
         var result = state.Execute(lane, op);
         if (restarted is not null)
@@ -104,9 +117,12 @@ internal sealed class DirectEpoch
     public Certificate Sign(Fact fact, params int[] signers) =>
         new(fact, [.. signers.Select(i => new Vote($"r{i}", keys[i].Sign(Purpose.Fact, fact.Encode())))]);
 
-    /// <summary>What two honest members vouch for now.</summary>
+    /// <summary>What two honest members vouch for now; for a load, all four.</summary>
     public Certificate Certify(params FactKind[] kinds) =>
-        Sign(Record.Facts(isStalled: true).Single(fact => kinds.Contains(fact.Kind)), 1, 2);
+        Sign(
+            Record.Facts(isStalled: true).Single(fact => kinds.Contains(fact.Kind)),
+            kinds is [FactKind.Loaded] ? [0, 1, 2, 3] : [1, 2]
+        );
 
     public void Present(Certificate certificate) => Order(new(CallKind.Certificate, ServiceJson.Write(certificate)));
 
@@ -151,5 +167,5 @@ internal sealed class DirectEpoch
         Assert.Equal((Phase.Sealed, Phase.Serving), (Record.Phase, next.Record.Phase));
     }
 
-    private static ReplicatedState NewState() => DirectReplica.Of(() => new TestMachine(), new());
+    private static ReplicatedState NewState(int format) => DirectReplica.Of(() => new TestMachine(), new(), format);
 }

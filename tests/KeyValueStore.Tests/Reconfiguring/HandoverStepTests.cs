@@ -1,6 +1,7 @@
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Handovers;
 using Mommie.Replication.Messages;
+using Mommie.Replication.Sessions;
 using Mommie.Runtime.Wire;
 using Xunit;
 using static KeyValueStore.Tests.Reconfiguring.DirectEpoch;
@@ -28,8 +29,8 @@ public sealed class HandoverStepTests
         old.Propose(next);
         next.Order(Call.Of(CallKind.Tick, 0));
         old.Present(next.Certify(FactKind.Loaded));
-        var open = Enveloped(new("caller", Guid.NewGuid(), 1, old.State.Sessions.Executed, [Command("count")]));
-        Assert.Equal("1", Text(old.Order(open)));
+        var open = new Envelope("caller", Guid.NewGuid(), 1, old.State.Sessions.Executed, [Command("count")]);
+        Assert.Equal("1", Text(old.Order(old.Enveloped(open))));
         next.Load(old);
         old.Present(next.Certify(FactKind.Loaded));
         var position = old.State.Position;
@@ -37,7 +38,7 @@ public sealed class HandoverStepTests
         old.Finish(next);
 
         Assert.Equal("Moved", old.Call(Command("count")));
-        Assert.Equal(["1", "2"], [Text(next.Order(open)), next.Call(Command("count"))]);
+        Assert.Equal(["1", "2"], [Text(next.Order(next.Enveloped(open))), next.Call(Command("count"))]);
         Assert.Equal(5000, next.Call(Command("get", "key7")).Length);
         Assert.InRange(next.State.Position, position + 1, long.MaxValue);
     }
@@ -141,7 +142,7 @@ public sealed class HandoverStepTests
             [
                 [vote],
                 [vote, vote],
-                [vote, vote with { Signer = "r1" }],
+                [vote, new("r1", vote.Signature)],
                 [vote, other.Sign(lie, 1).Votes[0]],
                 [vote, null!],
             ];
@@ -156,6 +157,35 @@ public sealed class HandoverStepTests
         Assert.Equal((before, staged), (old.Record, next.Record));
         old.Finish(next);
         Assert.Single(new Chain(old.Epoch, []).Extend([new(next.Epoch, old.Certify(FactKind.Sealed))]).Links);
+    }
+
+    [Fact]
+    public void The_seal_needs_every_member_of_the_successor()
+    {
+        var old = new DirectEpoch();
+        var next = new DirectEpoch(old);
+        old.FreezeFor(next);
+        next.Load(old);
+        var loaded = next.Certify(FactKind.Loaded);
+        old.Present(next.Sign(loaded.Fact, 0, 1));
+        old.Present(next.Sign(loaded.Fact, 0, 1, 2));
+        old.Present(next.Sign(loaded.Fact, 0, 1, 2, 2));
+        Assert.Equal(Phase.Frozen, old.Record.Phase);
+        old.Present(loaded);
+        Assert.Equal(Phase.Sealed, old.Record.Phase);
+    }
+
+    [Fact]
+    public void A_revocation_outlasts_a_rotation_that_was_proposed_before_it()
+    {
+        var old = new DirectEpoch();
+        var next = new DirectEpoch(old, 1, new Caller("caller", DirectEpoch.CallerKey.Public));
+        old.Propose(next);
+        old.Operate(new(CallKind.Admit, ServiceJson.Write(new CallerChange([new("caller", null)]))));
+        Assert.Equal("Denied", old.Call(DirectEpoch.Command("count")));
+        old.FreezeFor(next);
+        old.Finish(next);
+        Assert.Equal("Denied", next.Call(DirectEpoch.Command("count")));
     }
 
     [Fact]

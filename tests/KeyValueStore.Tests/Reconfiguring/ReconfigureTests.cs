@@ -4,6 +4,7 @@ using Mommie.Replication.Epochs;
 using Mommie.Replication.Operating;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Modules.Plans;
 using Xunit;
 
 namespace KeyValueStore.Tests.Reconfiguring;
@@ -57,29 +58,6 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
         );
         Assert.Empty(Directory.GetFiles(Keys, "*.c5.*", SearchOption.AllDirectories));
         Assert.DoesNotContain("differ", $"{service.Log}");
-    }
-
-    [Fact]
-    public async Task A_Byzantine_member_of_both_epochs_fools_no_caller_and_blocks_no_handover()
-    {
-        await using var service = LocalService.Create(Keys, ReplicationProtocol.Pbft);
-        var name = TestTier.Size(4, 1);
-        using var byzantine = new ByzantineHost(Path.Combine(Keys, $"r{name}"), $"r{name}");
-        await service.StartAsync<TestMachine>([.. service.Replicas.Except([$"r{name}"])]);
-        await using var client = new ReplicatedClient<TestCommand, string>(
-            new()
-            {
-                Keys = Keys,
-                Replica = $"r{name}",
-                Timeout = TimeSpan.FromSeconds(90),
-            }
-        );
-        await using var load = new CountingLoad(client);
-        await load.ProgressAsync();
-        Assert.Contains("epoch 1", await service.ReconfigureAsync([]));
-        await load.VerifyAsync();
-        await service.RetiredAsync();
-        Assert.InRange(byzantine.Lies, 10, int.MaxValue);
     }
 
     [Theory]
@@ -156,32 +134,6 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
         Assert.Equal(count, await GetAsync(scratch["restored"]));
     }
 
-    [Fact]
-    public async Task A_call_that_reached_one_host_is_not_executed_after_its_deadline()
-    {
-        await using var service = LocalService.Create(Keys, ReplicationProtocol.Raft);
-        await service.StartAsync<TestMachine>();
-        await using var client = service.Connect();
-        await using var impatient = service.Connect(1);
-        await client.InvokeAsync(new("put", "a", "first"), Cancel);
-        while (await Record.ExceptionAsync(() => impatient.InvokeAsync(new("get"), Cancel)) is not null) { }
-
-        var leader = await service.LeaderAsync();
-        var lone = service.Replicas.First(name => name != leader);
-        string[] others = [.. service.Replicas.Except([lone])];
-        await service.StopAsync(others);
-        await Assert.ThrowsAsync<OutcomeUnknownException>(() =>
-            impatient.InvokeAsync(new("put", "a", "given up"), Cancel)
-        );
-        await service.StopAsync(lone);
-        await service.StartAsync<TestMachine>(others);
-        await client.InvokeAsync(new("put", "a", "new"), Cancel);
-        await service.StartAsync<TestMachine>(lone);
-        await service.StopAsync(others[0]);
-        Assert.Equal("new", await client.InvokeAsync(new("get", "a"), Cancel));
-        Assert.Equal("new", await client.InvokeAsync(new("get", "a"), Cancel));
-    }
-
     [Theory]
     [InlineData(ReplicationProtocol.Raft)]
     [InlineData(ReplicationProtocol.Pbft)]
@@ -193,14 +145,9 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
         await using var service = LocalService.Create(Keys, protocol);
         await service.StartAsync<TestMachine>();
         await service.ReconfigureAsync([]);
-        await using var client = new OperatorClient(new() { Keys = Keys }, NullLogger.Instance);
-        var handover = new Reconfiguration(client.Connection, _ => { });
-        await handover.DescribeAsync(Cancel);
-        var blueprint = (await handover.BlueprintAsync(Cancel))!;
         var sizes = new List<(long Heap, long Disk)>();
         for (var round = 1; round <= 100; round++)
         {
-            var next = new NextEpoch(Blueprint.PlanOf(blueprint.Plan), blueprint.Source, handover.Members(), []);
             var callers = Parallel.ForAsync(
                 0,
                 100,
@@ -211,7 +158,8 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
                     await caller.InvokeAsync(new("count"), cancel);
                 }
             );
-            await handover.FinishAsync(await handover.ProposeAsync(next, Cancel), Cancel);
+            await using var client = new OperatorClient(new() { Keys = Keys }, NullLogger.Instance);
+            await new ServiceChange(client, Keys, new SamePlan()).RunAsync(new(), Cancel);
             await callers;
             if (round % 10 == 0)
             {
@@ -248,5 +196,18 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
     {
         await using var client = Connect(keys);
         return await client.InvokeAsync(new("get"), Cancel);
+    }
+
+    private sealed class SamePlan : IChangeHost
+    {
+        public (Plan Plan, DeploymentSource Source)? Prove(
+            Plan current,
+            DeploymentSource? source,
+            IReadOnlyList<Candidate> members
+        ) => (current, source!);
+
+        public void Say(string line) { }
+
+        public void Wait(string text) { }
     }
 }

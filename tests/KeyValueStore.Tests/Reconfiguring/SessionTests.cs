@@ -1,4 +1,3 @@
-using Mommie.Replication;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Sessions;
 using Xunit;
@@ -30,7 +29,7 @@ public sealed class SessionTests
         var envelope = new Envelope("operator", Guid.NewGuid(), 1, 0, [Call.Of(CallKind.BeginBackup, 1)]);
         var altered = Count(Guid.NewGuid(), 1).Payload.ToArray();
         altered[^80] ^= 1;
-        Assert.Equal("Denied", Submit(Enveloped(envelope, CallerKey)));
+        Assert.Equal("Denied", Submit(epoch.Enveloped(envelope, CallerKey)));
         Assert.Equal("Denied", Submit(new(CallKind.Session, altered)));
         Assert.Equal("Outdated", Submit(Command("count")));
         Assert.Equal("Outdated", Submit(Call.Of(CallKind.BeginBackup, 1), DirectReplica.Operator));
@@ -51,28 +50,62 @@ public sealed class SessionTests
         Assert.Equal("1", epoch.Call(Command("get")));
     }
 
-    // Otherwise the next tick would end a session that has only just begun.
     [Fact]
-    public async Task The_clock_of_an_idle_PBFT_service_is_set_before_the_first_call()
+    public void A_report_that_was_delayed_does_not_take_the_time_back()
     {
-        using var scratch = new Scratch();
-        await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Pbft);
-        await service.StartAsync<TestMachine>();
-        await using var client = service.Connect();
-        foreach (var replica in service.Replicas.Select(name => service.HostOf(name).Current!))
-        {
-            // No host ticks by itself, and each is ready, so that the caller has no other reason to use a second one.
-            replica.View.Answers.Added = null;
-            await replica.OrderAsync(new(CallKind.Session, Count(Guid.NewGuid(), 1).Payload), replica.Stopping);
-        }
+        Tick(CallKind.Tick, 50_000, "lane0", "lane1");
+        Tick(CallKind.Tick, 1000, "lane0", "lane1", "lane2");
+        Assert.Equal("Late", epoch.Call(Command("count") with { Deadline = 2000 }));
+    }
 
-        var overdue = Command("count") with { Deadline = Environment.TickCount64 - SessionTable.IdleMilliseconds };
-        var answer = await client.Connection.Sessions!.Batcher.SubmitAsync(
-            overdue,
-            TimeSpan.FromSeconds(90),
-            TestContext.Current.CancellationToken
-        );
-        Assert.Equal(AnswerStatus.Late, answer.Status);
+    [Fact]
+    public void Only_a_quorum_rewinds_the_time_and_no_liar_chooses_how_far()
+    {
+        Tick(CallKind.Tick, 900_000, "lane0", "lane1");
+        Tick(CallKind.Rewind, 0, "lane3", "lane3");
+        Tick(CallKind.Rewind, 5000, "lane0");
+        Assert.Equal(900_000, epoch.State.Sessions.Clock.Now);
+        Tick(CallKind.Rewind, 6000, "lane1");
+        Assert.Equal(5000, epoch.State.Sessions.Clock.Now);
+    }
+
+    [Fact]
+    public void A_jump_of_the_time_ends_no_session()
+    {
+        var first = Count(Guid.NewGuid(), 1);
+        Submit(first);
+        Tick(CallKind.Tick, 100 * SessionTable.IdleMilliseconds, "lane1", "lane2");
+        Assert.Equal(["2", "1"], [epoch.Call(Command("count")), Submit(first)]);
+    }
+
+    [Fact]
+    public void A_signature_names_its_service_unless_its_key_is_older_than_format_4()
+    {
+        var upgraded = new DirectEpoch(maxByzantine: 1, format: 2);
+        upgraded.Operate(Call.Of(CallKind.RaiseFormat, 4));
+        Envelope Fresh() => new("caller", Guid.NewGuid(), 1, 0, [Command("count")]);
+        Assert.Equal("Denied", Submit(upgraded.Enveloped(Fresh())));
+        Assert.Equal("Denied", Submit(epoch.Enveloped(Fresh(), namesEpoch: false)));
+        Assert.Equal("1", Text(upgraded.Order(upgraded.Enveloped(Fresh(), namesEpoch: false))));
+        Assert.Equal("2", Text(upgraded.Order(upgraded.Enveloped(Fresh()))));
+    }
+
+    [Fact]
+    public void A_credential_displaces_only_its_own_sessions_and_answers()
+    {
+        var table = new SessionTable();
+        table.EnterFormat4([]);
+        AnswerStatus Send(Envelope envelope, int size) =>
+            table.Execute(envelope, () => [CallAnswer.Ok(new byte[size])]).Status;
+        var sent = Enumerable
+            .Range(0, SessionTable.MaxSessions + 10)
+            .Select(i => new Envelope(i == 0 ? "victim" : "flood", Guid.NewGuid(), 1, i, [default]))
+            .ToList();
+        Assert.All(sent, envelope => Assert.Equal(AnswerStatus.Ok, Send(envelope, envelope.Since < 50 ? 1 << 20 : 1)));
+        table = SessionTable.Restore(table.Snapshot());
+        Assert.Equal([AnswerStatus.Ok, AnswerStatus.Expired], [Send(sent[0], 1), Send(sent[1], 1)]);
+        Assert.Equal(AnswerStatus.Ok, Send(sent[0] with { Session = Guid.NewGuid() }, 1));
+        Assert.Equal(sent.Count + 1, table.Executed);
     }
 
     [Fact]
@@ -81,8 +114,11 @@ public sealed class SessionTests
         var session = Guid.NewGuid();
         var (executed, delayed) = (Count(session, 1), Count(session, 2));
         Submit(executed);
-        epoch.Order(Call.Of(CallKind.Tick, SessionTable.IdleMilliseconds + 1), "lane1");
-        epoch.Order(Call.Of(CallKind.Tick, SessionTable.IdleMilliseconds + 1), "lane2");
+        for (var minute = 1; minute <= 11; minute++)
+        {
+            Tick(CallKind.Tick, minute * 60_000, "lane1", "lane2");
+        }
+
         Assert.Equal("2", epoch.Call(Command("count")));
         Assert.Equal(["Expired", "Expired"], [Submit(executed), Submit(delayed)]);
         Assert.Equal("3", Submit(Count(session, 3)));
@@ -148,8 +184,11 @@ public sealed class SessionTests
         Assert.Equal([AnswerStatus.Expired, AnswerStatus.Ok], [statuses[40], statuses[79]]);
     }
 
+    private void Tick(CallKind kind, long time, params string[] lanes) =>
+        Array.ForEach(lanes, lane => epoch.Order(Call.Of(kind, time), lane));
+
     private Call Count(Guid session, long sequence) =>
-        Enveloped(new("caller", session, sequence, epoch.State.Sessions.Executed, [Command("count")]));
+        epoch.Enveloped(new("caller", session, sequence, epoch.State.Sessions.Executed, [Command("count")]));
 
     private string Submit(Call call, string lane = "lane0") => Text(epoch.Order(call, lane));
 }

@@ -20,6 +20,8 @@ internal sealed class Mover : IDisposable
     private static readonly TimeSpan RepeatPause = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan SlowFreeze = TimeSpan.FromMilliseconds(200);
 
+    private static readonly TimeSpan ObjectionPeriod = TimeSpan.FromSeconds(10);
+
     // A host waits this long for each host before it that makes no headway.
     private const long FrozenTakeOverMilliseconds = 600;
     private const long TakeOverMilliseconds = 3000;
@@ -30,7 +32,10 @@ internal sealed class Mover : IDisposable
     private readonly PeerWatch peers;
     private readonly Dictionary<object, Task> jobs = [];
     private (string Epoch, long Step, long Bytes, long Time) headway = ("", 0, 0, 0);
+    private (string Successor, long Step, TimeSpan Since)? trouble;
+    private (long Time, long At)? objected;
     private List<Certificate> facts = [];
+    private HostStatus? status;
     private CancellationToken stop;
 
     public Mover(ReplicaHost host, ILogger logger)
@@ -38,6 +43,9 @@ internal sealed class Mover : IDisposable
         (this.host, this.logger) = (host, logger);
         peers = new(() => host.Number, host.Extend, host.Wake.Pulse);
     }
+
+    // How long a member of the successor may be missing or behind; if the step has taken longer so far, that long.
+    private static TimeSpan Patience => Simulated.Wait(TimeSpan.FromMinutes(1));
 
     public async Task RunAsync(CancellationToken stopping)
     {
@@ -73,7 +81,8 @@ internal sealed class Mover : IDisposable
             jobs.Remove(done);
         }
 
-        facts = [.. host.Publish(), .. peers.Facts];
+        status = host.Publish();
+        facts = [.. status.Facts, .. peers.Facts];
         if (host.Chain is not { } chain)
         {
             return;
@@ -96,7 +105,7 @@ internal sealed class Mover : IDisposable
             Advance(replica);
         }
 
-        foreach (var slot in host.Slots.Where(IsOver))
+        foreach (var slot in host.Slots.Where(slot => IsOver(slot) || host.IsAbandoned(slot)))
         {
             Once(slot, () => host.RetireAsync(slot));
         }
@@ -155,16 +164,86 @@ internal sealed class Mover : IDisposable
         }
         else if (record is { Departure: { } departure, Phase: not Phase.Sealed })
         {
-            var successor = departure.Proposal.Epoch;
-            bool Is(FactKind kind, Fact fact) =>
-                (fact.Kind, fact.Successor, fact.Step) == (kind, successor.Id, departure.Step);
-            Present(
-                replica,
-                Find(successor, f => Is(FactKind.Loaded, f)) ?? Find(record.Own, f => Is(FactKind.Stalled, f))
+            Depart(replica, record, departure);
+        }
+
+        if (record.Phase == Phase.Serving)
+        {
+            CheckClock(replica);
+        }
+    }
+
+    private void Depart(EpochReplica replica, EpochRecord record, Departure departure)
+    {
+        var (successor, age) = (departure.Proposal.Epoch, replica.View.StepAge);
+        var roll = RollCall.Take(
+            successor,
+            departure.Step,
+            m => m.Address == host.Address ? status : peers.StatusOf(m.Address)
+        );
+        host.Waiting = roll.Waiting;
+        trouble =
+            !roll.IsBehind ? null
+            : (trouble?.Successor, trouble?.Step) == (successor.Id, departure.Step) ? trouble
+            : (successor.Id, departure.Step, age);
+        if (
+            replica.Hopeless != (record.Serial, departure.Step)
+            && (roll.Failures.Count > 0 || (trouble is (_, _, var since) && age - since > Patience && age > 2 * since))
+        )
+        {
+            ReplicationLog.Abandoning(
+                logger,
+                host.Name,
+                successor.Number,
+                string.Join("; ", roll.Failures.Count > 0 ? roll.Failures : roll.Waiting)
             );
-            if (record.Phase == Phase.Frozen && replica.View.StepAge > SlowFreeze)
+            replica.Hopeless = (record.Serial, departure.Step);
+            host.Wake.Pulse();
+        }
+
+        Present(
+            replica,
+            roll.CertificateFor(successor, replica.View.Current!.IsFormat4)
+                ?? Find(
+                    record.Own,
+                    f => (f.Kind, f.Successor, f.Step) == (FactKind.Stalled, successor.Id, departure.Step)
+                )
+        );
+        if (record.Phase == Phase.Frozen && age > SlowFreeze)
+        {
+            Probe(replica);
+        }
+    }
+
+    // The time is read before the clock, so an objection is never just a report that was delayed. One is enough while the time stands.
+    private void CheckClock(EpochReplica replica)
+    {
+        var (time, clock) = (replica.View.Time, ServiceClock.Local);
+        if (
+            time - clock <= ServiceClock.MaxSkew
+            || (objected is var (known, at) && (known == time || Clock.Since(at) < ObjectionPeriod))
+        )
+        {
+            return;
+        }
+
+        objected = (time, Clock.Timestamp);
+        ReplicationLog.Skew(logger, host.Name, (time - clock) / 1000);
+        if (replica.View.Current!.IsFormat4)
+        {
+            Once(CallKind.Rewind, ObjectAsync);
+        }
+
+        async Task ObjectAsync()
+        {
+            while (
+                replica.Lanes is not null
+                && (
+                    await replica.OrderAsync(Call.Of(CallKind.Rewind, ServiceClock.Local), replica.Stopping).NoContext()
+                ).Status == AnswerStatus.Retry
+            )
             {
-                Probe(replica);
+                await Clock.DelayAsync(RepeatPause, stop).NoContext();
             }
         }
     }
@@ -196,10 +275,11 @@ internal sealed class Mover : IDisposable
     }
 
     // Shows that an epoch orders commands. PBFT suspects a primary only while a request waits, and the two epochs take turns:
-    // without probes, the loss of a host that leads both would cost two view changes in series.
+    // without probes, the loss of a host that leads both would cost two view changes in series. A probe after a load
+    // also tells Raft's followers of its commit, which they would otherwise learn from the next heartbeat.
     private void Probe(EpochReplica replica) =>
         Once(
-            (replica.Epoch!.Id, CallKind.Tick),
+            (replica.Epoch!.Id, replica.View.Current?.Record.Arrival is { IsLoaded: true } loaded ? loaded.Step : -1),
             () => replica.OrderAsync(Call.Of(CallKind.Tick, ServiceClock.Local), stop)
         );
 
@@ -250,7 +330,7 @@ internal sealed class Mover : IDisposable
     private void Introduce(Proposal proposal)
     {
         var epoch = proposal.Epoch;
-        foreach (var member in epoch.Members.Where(_ => epoch.Number >= host.Number))
+        foreach (var member in epoch.Configuration.Seated.Where(_ => epoch.Number >= host.Number))
         {
             if (member.Address == host.Address && member.Name == host.Name)
             {
@@ -259,9 +339,9 @@ internal sealed class Mover : IDisposable
                     Once((epoch.Id, member.Name), () => host.IntroduceAsync(new([], proposal)));
                 }
             }
-            else if (peers.StatusOf(member.Address) is { } status && !status.Epochs.Contains(epoch.Id))
+            else if (peers.StatusOf(member.Address) is { } peer && !peer.Epochs.Contains(epoch.Id))
             {
-                var introduction = new Introduction(host.Chain!.After(Math.Max(status.Number, 0)), proposal);
+                var introduction = new Introduction(host.Chain!.After(Math.Max(peer.Number, 0)), proposal);
                 Once((epoch.Id, member.Name), () => TellAsync(member.Address, introduction));
             }
         }

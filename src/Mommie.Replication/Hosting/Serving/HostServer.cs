@@ -12,12 +12,10 @@ namespace Mommie.Replication.Hosting;
 internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposable
 {
     private const int MaxStrangers = 256;
-    private const int StrangerBytes = 256 << 10;
-    private const int MaxOpenRequests = 64;
-    private const int MaxStrangerRequests = 2;
 
     private readonly CancellationTokenSource closing = new();
     private readonly LinkedList<IDisposable> strangers = [];
+    private readonly CallerAccounts accounts = new(limits);
 
     /// <summary>Called once the host has its port.</summary>
     public void Open()
@@ -45,14 +43,16 @@ internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposa
 
     public void Dispose() => closing.Cancel();
 
-    private LocalConnection? Connect(Epoch epoch, Member member) =>
-        host.Name == member.Name && host.Replicas.FirstOrDefault(r => r.Epoch?.Id == epoch.Id) is { } replica
-            ? new(
-                new(host, replica, () => { }),
-                member.TlsPin ?? "",
-                CancellationTokenSource.CreateLinkedTokenSource(closing.Token, replica.Stopping)
-            )
-            : null;
+    private LocalConnection? Connect(Epoch epoch, Member member)
+    {
+        if (host.Name != member.Name || host.Replicas.FirstOrDefault(r => r.Epoch?.Id == epoch.Id) is not { } replica)
+        {
+            return null;
+        }
+
+        var ended = CancellationTokenSource.CreateLinkedTokenSource(closing.Token, replica.Stopping);
+        return new(new(host, replica, _ => true), member.TlsPin ?? "", ended);
+    }
 
     private void Leave(LinkedListNode<IDisposable> place)
     {
@@ -75,7 +75,9 @@ internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposa
             using var frames = new FrameStream(stream);
             try
             {
-                await ReadAsync(frames, new(host, replica, () => Leave(place)), ended.Token).NoContext();
+                await new ServedConnection(frames, accounts, () => Leave(place), ended.Token)
+                    .RunAsync(host, replica)
+                    .NoContext();
             }
             finally
             {
@@ -103,33 +105,5 @@ internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposa
         }
 
         return (await Tls.Current.AcceptAsync(stream, Select, deadline.Token).NoContext(), replica);
-    }
-
-    private static async Task ReadAsync(FrameStream frames, HostSession session, CancellationToken ended)
-    {
-        var open = new List<Task>();
-        while (true)
-        {
-            var frame = await frames.ReadAsync(() => session.RequestBytes ?? StrangerBytes, ended).NoContext();
-            open.RemoveAll(task => task.IsCompleted);
-            open.Add(AnswerAsync(frames, session, frame, ended));
-            if (open.Count >= (session.RequestBytes is null ? MaxStrangerRequests : MaxOpenRequests))
-            {
-                await Task.WhenAny(open).WaitAsync(ended).NoContext();
-            }
-        }
-    }
-
-    private static async Task AnswerAsync(FrameStream frames, HostSession session, Frame frame, CancellationToken ended)
-    {
-        try
-        {
-            var answer = await session.AnswerAsync((Request)frame.Code, frame.Payload, ended).NoContext();
-            await frames.WriteAsync(frame.Id, (byte)answer.Status, answer.Payload, ended).NoContext();
-        }
-        catch (Exception e) when (FrameStream.IsLoss(e))
-        {
-            frames.Dispose();
-        }
     }
 }

@@ -1,10 +1,13 @@
 using System.Buffers;
 using System.Security.Cryptography;
+using System.Text;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Handovers;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
+using Mommie.Replication.Replicas;
 using Mommie.Replication.Sessions;
 using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Modules.Platform;
@@ -16,8 +19,8 @@ namespace Mommie.Replication.Hosting;
 /// <summary>Answers the requests of one connection.</summary>
 /// <param name="host">The host.</param>
 /// <param name="replica">The replica of the epoch that the connection names; null if the host has none.</param>
-/// <param name="admitted">Called once the other end has authenticated.</param>
-internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Action admitted)
+/// <param name="admit">Is given the name under which the other end has authenticated, and says whether there is room for it.</param>
+internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<string, bool> admit)
 {
     private static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan CatchUpTime = TimeSpan.FromMilliseconds(25);
@@ -25,6 +28,9 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
     private static readonly Answer Moved = new(AnswerStatus.Moved, default);
     private static readonly Answer Denied = new(AnswerStatus.Denied, default);
 
+    private readonly TaskCompletionSource<Caller> greeted = new(Tasks.Asynchronous);
+    private readonly HashSet<PendingRead> reads = [];
+    private bool hasName;
     private volatile bool isCaller;
     private volatile string? successor;
 
@@ -36,6 +42,11 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
 
     private EpochRecord? Record => replica?.View.Current?.Record;
 
+    private bool IsRevoked =>
+        successor is null
+        && greeted.Task is { IsCompleted: true, Result: var (name, key) }
+        && !key.AsSpan().SequenceEqual(replica!.View.Current!.KeyOf(name));
+
     private bool HasMoved => replica?.Epoch is not { } epoch || host.Number > epoch.Number;
 
     /// <summary>
@@ -44,9 +55,19 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
     /// </summary>
     public static async Task WarmUpAsync(ReplicaHost host, EpochReplica replica)
     {
-        var session = new HostSession(host, replica, () => { }) { isCaller = true };
+        var session = new HostSession(host, replica, _ => true) { isCaller = true };
         await session.AnswerAsync(Request.Submit, new byte[sizeof(long)], replica.Stopping).NoContext();
         await session.AnswerAsync(Request.Query, new byte[CallBatch.HeaderBytes], replica.Stopping).NoContext();
+    }
+
+    /// <summary>Completes when the credential that the other end has shown is revoked or replaced.</summary>
+    public async Task RevokedAsync(CancellationToken ended)
+    {
+        await greeted.Task.WaitAsync(ended).NoContext();
+        for (var pulse = replica!.View.CallersChanged.Next; !IsRevoked; pulse = replica.View.CallersChanged.Next)
+        {
+            await pulse.WaitAsync(ended).NoContext();
+        }
     }
 
     public async Task<Answer> AnswerAsync(Request request, byte[] payload, CancellationToken ended)
@@ -58,6 +79,12 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
                 Request.Hello => await GreetAsync(ServiceJson.Read<Hello>(payload), ended).NoContext(),
                 Request.Submit when isCaller => await SubmitAsync(payload, ended).NoContext(),
                 Request.Query when isCaller => await QueryAsync(payload, ended).NoContext(),
+                Request.Progress when isCaller => IsQuerying() ? Answer.Ok() : Retry,
+                Request.Report when Verify(ServiceJson.Read<Hello>(payload)) is not null => Answer.Ok(
+                    ServiceJson.Write(Report())
+                ),
+                Request.Transfer when ServiceJson.Read<Hello>(payload) is var hello && IsOperator(hello) =>
+                    await TransferAsync(ended).NoContext(),
                 Request.Vouch when isCaller && payload.Length == SHA256.HashSizeInBytes => await VouchAsync(
                         payload,
                         ended
@@ -101,31 +128,86 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
             return deferral;
         }
 
-        if (replica?.View.Current is not { } view)
+        // An ordered command may just have added the credential, and this replica not know yet.
+        var proof = Verify(hello);
+        if (proof is null && !hello.IsMember && replica?.View.Current?.IsFormat4 == true)
+        {
+            await replica
+                .View.CallersChanged.UntilAsync(() => (proof = Verify(hello)) is not null, HoldTime, ended)
+                .NoContext();
+        }
+
+        // A connection keeps the name under which it was admitted.
+        if (proof is not var (index, key, next) || Interlocked.Exchange(ref hasName, true))
         {
             return Denied;
         }
 
-        var (own, next) = (view.Record.Own, view.Record.Departure?.Proposal.Epoch);
-        var key =
-            hello.IsMember ? next?.Configuration.Find(hello.Name)?.SigningKey
-            : hello.Name == own.Configuration.Operator.Name ? own.Configuration.Operator.Key
-            : view.Callers.GetValueOrDefault(hello.Name);
-        var text = MemberKeys.HelloText(own, host.Name);
+        if (!admit(hello.Name))
+        {
+            return Retry;
+        }
+
+        var view = replica!.View.Current!;
+        attested = !hello.IsMember && view.Record.Own.Configuration.TrustsHostsFor(hello.Name) ? key : null;
+        successor = next;
+        greeted.SetResult(new(hello.Name, key));
+        isCaller = !hello.IsMember;
+        var services = replica.Lanes is null
+            ? Services.None
+            : Services.Lanes | (view.IsFormat4 ? Services.NamedSignatures : 0);
+        return Answer.Ok(new[] { (byte)index, (byte)services });
+    }
+
+    // The index of the valid signature, its key and, for a member, the id of its epoch.
+    private (int Index, byte[] Key, string? Successor)? Verify(Hello hello)
+    {
+        if (replica?.View.Current is not { } view)
+        {
+            return null;
+        }
+
+        var next = hello.IsMember ? view.Record.Departure?.Proposal.Epoch : null;
+        var key = hello.IsMember ? next?.Configuration.Find(hello.Name)?.SigningKey : view.KeyOf(hello.Name);
+        var text = MemberKeys.HelloText(view.Record.Own, host.Name);
         var index = hello
             .Signatures.Take(byte.MaxValue)
             .ToList()
             .FindIndex(signature => SigningKey.Verify(key, Purpose.Hello, text, signature));
-        if (index < 0)
-        {
-            return Denied;
-        }
-
-        (isCaller, successor) = (!hello.IsMember, hello.IsMember ? next!.Id : null);
-        attested = isCaller && own.Configuration.TrustsHostsFor(hello.Name) ? key : null;
-        admitted();
-        return Answer.Ok(new[] { (byte)index, replica.Lanes is null ? (byte)0 : (byte)1 });
+        return index < 0 ? null : (index, key!, next?.Id);
     }
+
+    private bool IsOperator(Hello hello) =>
+        !hello.IsMember && Verify(hello) is not null && Record!.Own.Configuration.FindOperator(hello.Name) is not null;
+
+    private HostReport Report()
+    {
+        var (figures, view) = (replica!.View, replica.View.Current!);
+        var handover = view.Record is { Departure: { } departure, Phase: var phase }
+            ? new HandoverReport(
+                phase,
+                departure.Step,
+                [.. departure.Proposal.Epoch.Members.Select(member => member.Name)],
+                host.Waiting
+            )
+            : null;
+        return new(
+            host.Leader,
+            figures.Position,
+            figures.Peers,
+            ServiceClock.Local,
+            view.IsFormat4 ? CodecContext.LatestFormat : ServiceHeader.SessionFormat,
+            figures.StateBytes - (view.Pinned?.Length ?? 0),
+            host.FreeBytes,
+            [.. view.Callers.Keys.Keys],
+            handover
+        );
+    }
+
+    private async Task<Answer> TransferAsync(CancellationToken ended) =>
+        await host.TransferAsync(Leadership.TransferTime, ended).NoContext() && host.Leader is { } next
+            ? Answer.Ok(Encoding.UTF8.GetBytes(next))
+            : Retry;
 
     private async Task<Answer> SubmitAsync(byte[] envelope, CancellationToken ended)
     {
@@ -146,10 +228,41 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Actio
         return await DeferAsync(ended).NoContext() ?? Retry;
     }
 
-    private async Task<Answer> QueryAsync(byte[] batch, CancellationToken ended) =>
-        CallBatch.Decode([new(batch)]) is not { } queries
-            ? Denied
-            : await DeferAsync(ended).NoContext() ?? await replica!.QueryAsync(queries.Calls, ended).NoContext();
+    // The replica shows a revocation before it answers queries that ran after it.
+    private async Task<Answer> QueryAsync(byte[] batch, CancellationToken ended)
+    {
+        if (CallBatch.Decode([new(batch)]) is not { } queries)
+        {
+            return Denied;
+        }
+
+        var read = new PendingRead(queries.Calls);
+        lock (reads)
+        {
+            reads.Add(read);
+        }
+
+        try
+        {
+            var answer = await DeferAsync(ended).NoContext() ?? await replica!.QueryAsync(read, ended).NoContext();
+            return IsRevoked ? Denied : answer;
+        }
+        finally
+        {
+            lock (reads)
+            {
+                reads.Remove(read);
+            }
+        }
+    }
+
+    private bool IsQuerying()
+    {
+        lock (reads)
+        {
+            return reads.Any(read => read.HasBegun);
+        }
+    }
 
     private async Task<Answer> VouchAsync(byte[] digest, CancellationToken ended)
     {

@@ -16,7 +16,7 @@ internal sealed class LocalConnection(HostSession session, string pin, Cancellat
 
     public override bool IsLocal => true;
 
-    public override Task Closed { get; } = Signal.PauseAsync(Timeout.InfiniteTimeSpan, ended.Token);
+    public override Task Closed { get; } = Task.WhenAny(session.RevokedAsync(ended.Token));
 
     public override async Task<Answer> AskAsync(
         Request request,

@@ -1,0 +1,137 @@
+using System.Text;
+using Mommie.Replication.Directories;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Messages;
+using Mommie.Replication.Network;
+using Mommie.Runtime.Modules.Platform;
+
+namespace Mommie.Replication.Operating;
+
+/// <summary>What one member's host has said.</summary>
+/// <param name="Member">The member.</param>
+/// <param name="Address">Where it was asked.</param>
+/// <param name="Report">Null if it has given none.</param>
+/// <param name="Problem">Why not.</param>
+/// <param name="Skew">How far its clock is ahead of this machine's.</param>
+internal sealed record MemberFinding(
+    Member Member,
+    string Address,
+    HostReport? Report,
+    string? Problem,
+    TimeSpan Skew = default
+);
+
+/// <summary>Asks every member of a service how it is. That needs a credential, and no quorum.</summary>
+/// <param name="Chain">The chain, as far as any host knows it.</param>
+/// <param name="Members">One finding for each member of its last epoch.</param>
+internal sealed record Survey(Chain Chain, IReadOnlyList<MemberFinding> Members)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
+
+    public IEnumerable<HostReport> Reports => Members.Select(member => member.Report).OfType<HostReport>();
+
+    /// <summary>The replica that most members follow, if it has answered.</summary>
+    public MemberFinding? Leader =>
+        Members
+            .Where(member => member.Report is { Leader: var leader } && leader == member.Member.Name)
+            .MaxBy(member => Reports.Count(report => report.Leader == member.Member.Name));
+
+    /// <summary>The report with the highest position that t + 1 members have reached; null if fewer have answered.</summary>
+    public HostReport? Latest =>
+        Reports.OrderByDescending(report => report.Position).ElementAtOrDefault(Chain.Head.Witnesses - 1);
+
+    /// <param name="caller">The credential.</param>
+    /// <param name="chain">The chain so far. Hosts that know a longer one extend it.</param>
+    /// <param name="cancellation">Ends the wait.</param>
+    public static async Task<Survey> TakeAsync(CallerDirectory caller, Chain chain, CancellationToken cancellation)
+    {
+        while (true)
+        {
+            var asked = await Task.WhenAll(
+                    chain.Head.Members.Select(member => AskAsync(caller, chain, member, cancellation))
+                )
+                .NoContext();
+            var longest = asked.Select(each => each.Chain).MaxBy(each => each.Links.Count)!;
+            if (longest.Links.Count == chain.Links.Count)
+            {
+                return new(chain, [.. asked.Select(each => each.Finding)]);
+            }
+
+            chain = longest;
+        }
+    }
+
+    /// <summary>Has the leader hand over. Its host waits for the next one for two seconds.</summary>
+    /// <returns>The next leader; null if none has taken over.</returns>
+    public async Task<string?> TransferAsync(
+        CallerDirectory caller,
+        MemberFinding leader,
+        CancellationToken cancellation
+    )
+    {
+        try
+        {
+            using var host = await HostConnection.OpenAsync(leader.Address, Chain.Head.Tag, cancellation).NoContext();
+            var answer = await AskAsync(host, Request.Transfer, caller, Chain.Head, leader.Member, cancellation)
+                .NoContext();
+            return answer.Status == AnswerStatus.Ok
+                ? Chain.Head.Configuration.Find(Encoding.UTF8.GetString(answer.Payload.Span))?.Name
+                : null;
+        }
+        catch (Exception e) when (FrameStream.IsLoss(e) && !cancellation.IsCancellationRequested)
+        {
+            return null;
+        }
+    }
+
+    // A hello admits whoever shows it, so only the member itself may see one.
+    private static Task<Answer> AskAsync(
+        HostConnection host,
+        Request request,
+        CallerDirectory caller,
+        Epoch epoch,
+        Member member,
+        CancellationToken cancellation
+    ) =>
+        host.Pin == member.TlsPin
+            ? host.AskAsync(request, Hello.Of(caller.ReadCredential(), epoch, member.Name), cancellation)
+            : throw new InvalidDataException("its host runs no replica of this epoch");
+
+    private static async Task<(MemberFinding Finding, Chain Chain)> AskAsync(
+        CallerDirectory caller,
+        Chain chain,
+        Member member,
+        CancellationToken cancellation
+    )
+    {
+        var (epoch, address) = (chain.Head, caller.AddressOf(chain.Head, member));
+        var silent = new MemberFinding(member, address, null, member.SigningKey is null ? "its seat is vacant" : null);
+        using var deadline = new Deadline(Patience, cancellation);
+        try
+        {
+            using var host = await HostConnection.OpenAsync(address, epoch.Tag, deadline.Token).NoContext();
+            await host.FollowAsync(() => chain.Links.Count, links => chain = chain.Extend(links), deadline.Token)
+                .NoContext();
+            var answer = await AskAsync(host, Request.Report, caller, epoch, member, deadline.Token).NoContext();
+            var report =
+                answer.Status == AnswerStatus.Ok
+                    ? ServiceJson.Read<HostReport>(answer.Payload.Span)
+                    : throw new InvalidDataException(
+                        $"it does not accept the credential of {caller.Name}, or runs an older release"
+                    );
+            const long MaxSkew = 1L << 42;
+            var skew = Math.Clamp(
+                Math.Clamp(report.Clock, 0, MaxSkew << 4) - Sessions.ServiceClock.Local,
+                -MaxSkew,
+                MaxSkew
+            );
+            return (silent with { Report = report, Skew = TimeSpan.FromMilliseconds(skew) }, chain);
+        }
+        catch (Exception e)
+            when ((FrameStream.IsLoss(e) || e is FormatException) && !cancellation.IsCancellationRequested)
+        {
+            var problem = e is InvalidDataException ? e.Message : $"it does not answer at {address}";
+            return (silent with { Problem = silent.Problem ?? problem }, chain);
+        }
+    }
+}
