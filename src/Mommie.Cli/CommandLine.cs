@@ -42,6 +42,7 @@ internal static class CommandLine
         new("Run", "backup", BackupCommand.Build),
         new("Run", "upgrade", UpgradeCommand.Build),
         new("Run", "reconfigure", ReconfigureCommand.Build),
+        new("Run", "transfer", TransferCommand.Build),
         new("Run", "card", CardCommand.Build),
         new("Run", "skip", SkipCommand.Build),
         new("Tools", "fmt", FmtCommand.Build),

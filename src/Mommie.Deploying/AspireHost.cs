@@ -101,7 +101,13 @@ internal static class AspireHost
     {
         var plan = estate.Plan;
         string[] words = ["keys", estate.ProgramFile, "--deployment", DeploymentFile(estate), "-o", Keys];
-        var members = plan.Roles.Select(r => $"{r.Set}={r.Members.Count.ToString(CultureInfo.InvariantCulture)}");
+
+        // Each host needs a client as its lane, and the last one is the operator's.
+        int SizeOf(PlanRole role) =>
+            estate.IsHosted && role.Set == "C"
+                ? Math.Max(role.Members.Count, estate.Services.Count + 1)
+                : role.Members.Count;
+        var members = plan.Roles.Select(r => $"{r.Set}={SizeOf(r).ToString(CultureInfo.InvariantCulture)}");
         var times = plan
             .Timeouts.OrderBy(t => t.Key, StringComparer.Ordinal)
             .Select(t => $"{t.Key}={t.Value.ToString(CultureInfo.InvariantCulture)}us")
@@ -109,6 +115,7 @@ internal static class AspireHost
         return
         [
             .. words,
+            .. estate.IsHosted ? ["--hosted"] : Array.Empty<string>(),
             "--members",
             string.Join(',', members),
             .. times.Count == 0 ? Array.Empty<string>() : ["--timeout", string.Join(',', times)],

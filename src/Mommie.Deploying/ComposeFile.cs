@@ -22,7 +22,7 @@ internal static class ComposeFile
                     estate,
                     s,
                     estate.IsHosted
-                        ? probed
+                        ? ["--listen", $"[::]:{Port}", .. probed]
                         : ["--listen", $"[::]:{Port}", .. probed, .. s.IsCalled ? [Shell] : Array.Empty<string>()],
                     (
                         "healthcheck",

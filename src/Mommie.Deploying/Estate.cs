@@ -43,6 +43,9 @@ internal sealed record Estate
     /// <summary>Whether the services are an application's own hosts on Mommie.Replication, not <c>mommie node</c>.</summary>
     internal bool IsHosted => Options.ServiceHost is not null;
 
+    /// <summary>What makes the keys.</summary>
+    internal string KeysCommand => IsHosted ? "mommie keys --hosted" : "mommie keys";
+
     /// <summary>The command line of such a host after its executable, in the convention of the service template.</summary>
     internal IReadOnlyList<string> HostWords(Member member, string keys, NodeAddress http) =>
         ["--keys", keys, "--replica", member.Name, "--urls", $"http://{http}"];

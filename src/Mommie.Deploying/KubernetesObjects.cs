@@ -49,7 +49,7 @@ internal static class KubernetesObjects
             estate.Options.Keys is not null ? "#   kubectl apply -f keys.yaml"
             : estate.IsHosted
                 ? $"""
-                    # For {member.Name}, and likewise for all others, where keys/ is what `mommie keys` or `mommie card` made:
+                    # For {member.Name}, and likewise for all others, where keys/ is what `{estate.KeysCommand}` or `mommie card` made:
                     #   tar -cf {KeyObjects.Archive} -C {directory} . && kubectl create secret generic {name} --from-file={KeyObjects.Archive}
                     """
             : $"""

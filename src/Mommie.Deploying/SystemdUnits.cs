@@ -65,12 +65,17 @@ internal static class SystemdUnits
                 Monitoring.HttpPort(estate, member, s => s.Address)
             );
             (all, ports) = (
-                [host, .. estate.HostWords(member, $"/var/lib/{state}", http), .. monitoring],
+                [host, .. estate.HostWords(member, $"/var/lib/{state}", http), .. listen, .. monitoring],
                 [.. ports, http.Port]
             );
         }
 
         var command = string.Join(' ', all.Select(Quoting.Systemd));
+
+        // The working directory is the content root, where appsettings.json is, and which is watched recursively.
+        var home = estate.Options.ServiceHost is { } path
+            ? $"\nWorkingDirectory={(path.LastIndexOf('/') is > 0 and var end && path[0] == '/' ? path[..end].Replace("%", "%%") : $"/run/{state}")}"
+            : "";
         return $"""
             # {member.Name} of {estate.Origin}.
             [Unit]
@@ -80,7 +85,7 @@ internal static class SystemdUnits
 
             [Service]
             Type={(estate.IsHosted ? "exec" : "notify")}
-            ExecStart={command}
+            ExecStart={command}{home}
             User={user}
             # The directory that `mommie keys` made for {member.Name}; the node writes there, too.
             StateDirectory={state}
@@ -151,7 +156,7 @@ internal static class SystemdUnits
             |---|---|---|
             {string.Join('\n', hosts)}
             {Loopback(estate)}
-            On the host of {first.Name}, and likewise on the others, where `keys/` is what `mommie keys` made:
+            On the host of {first.Name}, and likewise on the others, where `keys/` is what `{estate.KeysCommand}` made:
 
             ```
             install -Dm644 mommie.sysusers.conf /usr/lib/sysusers.d/mommie-{estate.Name}.conf && systemd-sysusers

@@ -47,9 +47,7 @@ internal static class Pods
                 Spec(
                     estate,
                     service,
-                    estate.IsHosted
-                        ? probes.Words
-                        : ["--listen", $"[::]:{Port}", .. probes.IsOn ? probes.Words : ["--ready", Ready]],
+                    ["--listen", $"[::]:{Port}", .. probes.IsOn || estate.IsHosted ? probes.Words : ["--ready", Ready]],
                     [("topologySpreadConstraints", new[] { spread })],
                     [("ports", ports), .. probes.IsOn ? Probes.OfContainer : [("readinessProbe", probe)]]
                 )
@@ -138,10 +136,11 @@ internal static class Pods
         );
 
     // A host replaces its keys at each handover, so it needs them in its volume. The Secret can be deleted afterwards.
+    // An archive of "." would set the mode of the volume's root, and BusyBox's tar cannot be told not to.
     private static YamlMap Installer(Estate estate)
     {
         const string Script =
-            $"cd {Home} && test -e installed || (tar -xf {Programs}/{KeyObjects.Archive} --no-overwrite-dir && sync && touch installed)";
+            $"cd {Home} && test -e installed || (mkdir -p .keys && tar -xf {Programs}/{KeyObjects.Archive} -C .keys && cp -R .keys/. . && rm -r .keys && sync && touch installed)";
         YamlMap[] mounts =
         [
             Yaml.Map(("name", "state"), ("mountPath", Home)),

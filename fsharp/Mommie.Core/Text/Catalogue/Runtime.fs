@@ -156,4 +156,12 @@ let entries: CatalogueEntry list =
              logs depend on the rest of a plan, so other changes need a new epoch: use `mommie reconfigure`, or new keys."
             "mommie keys RaftService.mommie --deployment raft.deploy --members R=5 --update -o keys"
             "operating.md, Changing a cluster"
+        entry
+            "MOM6043"
+            "keys do not suit a hosted service"
+            "A service on Mommie.Replication needs a client for each replica, or it has no sessions and cannot be \
+             reconfigured. Without `--hosted`, the clients' directories also keep keys with which a caller can act as \
+             a host. Neither matters for `mommie node`."
+            "mommie keys RaftService2.mommie --deployment raft2.deploy --members C=5 -o keys"
+            "replication.md, Keys and hosting"
     ]

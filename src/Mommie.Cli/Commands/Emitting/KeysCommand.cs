@@ -1,10 +1,12 @@
 using System.CommandLine;
+using Mommie.Api;
 using Mommie.Cli.Options;
 using Mommie.Cli.Rendering;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Protocols;
 using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Modules.Plans;
 using Mommie.Tooling.Input;
 
 namespace Mommie.Cli.Commands;
@@ -27,6 +29,11 @@ internal static class KeysCommand
         {
             Description = "Use TLS between the nodes of a service program, without editing its deployment",
         };
+        var hosted = new Option<bool>("--hosted")
+        {
+            Description =
+                "For a service on Mommie.Replication: leave no key but its credential in a caller's directory",
+        };
         var restore = KeysRestore.Option();
         var command = new Command("keys", "Prove a deployment and generate each principal's plan and keys")
         {
@@ -35,6 +42,7 @@ internal static class KeysCommand
             update,
             restore,
             encrypt,
+            hosted,
             limits.Option,
         };
         options.AddTo(command);
@@ -42,6 +50,8 @@ internal static class KeysCommand
         {
             if (result.GetResult(update) is { Implicit: false } && result.GetResult(restore) is not null)
                 result.AddError("--restore makes new keys, so it cannot be combined with --update");
+            else if (result.GetResult(update) is { Implicit: false } && result.GetResult(hosted) is { Implicit: false })
+                result.AddError("--hosted is for new keys; in a running service, `mommie reconfigure` has that effect");
         });
         command.SetAction(parse =>
             session.Run(
@@ -59,14 +69,26 @@ internal static class KeysCommand
                     var keepsAddresses = parse.GetResult(options.Addresses) is not { Implicit: false };
                     return parse.GetValue(update)
                         ? KeysUpdate.Run(session, renderer, request, keepsAddresses)
-                        : Write(session, renderer, request, KeysRestore.Read(parse.GetValue(restore)));
+                        : Write(
+                            session,
+                            renderer,
+                            request,
+                            KeysRestore.Read(parse.GetValue(restore)),
+                            parse.GetValue(hosted)
+                        );
                 }
             )
         );
         return command;
     }
 
-    private static ExitCode Write(Session session, IRenderer renderer, KeysRequest request, KeysRestore? restore)
+    private static ExitCode Write(
+        Session session,
+        IRenderer renderer,
+        KeysRequest request,
+        KeysRestore? restore,
+        bool isHosted
+    )
     {
         var directory = request.Directory;
         if (KeyDirectories.Problem(directory) is { } problem)
@@ -77,12 +99,14 @@ internal static class KeysCommand
                 : Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory)))
         );
         var prepared = request.Prepare(session);
+        List<Diagnostic> warnings = [.. restore?.Warnings() ?? []];
         if (prepared.Plan is { } plan)
         {
             plan =
                 restore?.Apply(plan)
                 ?? (ServiceProtocol.Runs(plan) ? plan with { ServiceFormat = CodecContext.LatestFormat } : plan);
-            if (Dealer.Create(plan with { Limits = request.LimitsOver(null) }, directory) is { } refusal)
+            warnings.AddRange(HostingWarnings(plan, directory, isHosted));
+            if (Dealer.Create(plan with { Limits = request.LimitsOver(null) }, directory, isHosted) is { } refusal)
                 throw Refused(directory, refusal);
             foreach (var principal in plan.Principals)
                 renderer.Line(
@@ -91,8 +115,31 @@ internal static class KeysCommand
             restore?.Distribute(renderer, plan, directory);
         }
 
-        renderer.Diagnostics([.. prepared.Diagnostics, .. restore?.Warnings() ?? []], prepared.Code);
+        renderer.Diagnostics([.. prepared.Diagnostics, .. warnings], prepared.Code);
         return prepared.Code;
+    }
+
+    private static Diagnostic[] HostingWarnings(Plan plan, string directory, bool isHosted)
+    {
+        if (!ServiceProtocol.Runs(plan))
+            return isHosted
+                ? throw new InputException("MOM8001", "", "--hosted is for the programs of Mommie.Replication", null)
+                : [];
+        var (clients, replicas) = (ServiceProtocol.Clients(plan).Count, ServiceProtocol.Replicas(plan).Count);
+        var (message, fix) =
+            Dealer.HasTooFewClients(plan)
+                ? (
+                    $"with {Words.Count(clients, "client")} for {replicas} replicas, a service on Mommie.Replication has no sessions, and cannot be reconfigured",
+                    $"For such a service, pass --hosted --members C={replicas + 2}."
+                )
+            : isHosted || plan.ServiceFormat is null ? default
+            : (
+                "the clients' directories hold the keys of the hosts' lanes, so a caller can act as a host",
+                "Pass --hosted, unless `mommie node` is to run as those clients."
+            );
+        return message is null
+            ? []
+            : [Diagnostic.Create("MOM6043", Severity.Warning, SourceSpan.WholeFile(directory), message, fix)];
     }
 
     private static KeysRequest Encrypted(KeysRequest request) =>

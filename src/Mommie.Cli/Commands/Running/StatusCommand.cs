@@ -28,28 +28,43 @@ internal static class StatusCommand
         {
             Description = "List each node's peers (default for a single node)",
         };
+        var service = new Option<bool>("--service")
+        {
+            Description = "Instead: ask every member of a replicated service, with a credential in DIR",
+        };
         var command = new Command("status", "Show the peers, lag, quotas and storage of running nodes")
         {
             directory,
             keys,
             self,
             verbose,
+            service,
         };
         command.Validators.Add(result =>
         {
             if (result.GetResult(directory) is { Tokens.Count: > 0 } == result.GetResult(keys) is not null)
                 result.AddError("status expects one key directory: DIR or --keys DIR");
+            else if (result.GetResult(service) is { Implicit: false } && result.GetResult(self) is { Implicit: false })
+                result.AddError("--service asks all members, so it cannot be combined with --self");
         });
         command.SetAction(parse =>
             session.Run(
                 parse,
                 renderer =>
                 {
+                    var root = parse.GetValue(directory) ?? parse.GetRequiredValue(keys)!;
+                    if (
+                        parse.GetValue(service)
+                        || (parse.GetRequiredValue(self).Length == 0 && ServiceStatus.IsOnlyCallers(root))
+                    )
+                    {
+                        var status = ServiceStatus.Take(root, session.Terminal.Interrupted);
+                        renderer.Service(status);
+                        return status.Code;
+                    }
+
                     var report = new StatusSurvey(session.Terminal.Interrupted)
-                        .RunAsync(
-                            NodeDirectories.At(parse.GetValue(directory) ?? parse.GetRequiredValue(keys)!),
-                            [.. Arguments.Items(parse.GetRequiredValue(self))]
-                        )
+                        .RunAsync(NodeDirectories.At(root), [.. Arguments.Items(parse.GetRequiredValue(self))])
                         .GetAwaiter()
                         .GetResult();
                     renderer.Status(report, parse.GetValue(verbose) || report.Nodes.Count == 1);

@@ -80,6 +80,7 @@ internal static class BackupCommand
                 .GetAwaiter()
                 .GetResult();
             renderer.Line(Wrote(path, report.Header, report.Hash));
+            renderer.Line($"rank {report.Rank}");
             renderer.Line(
                 $"the restored service will execute the {Batches(report.Batches)} that {report.Replica} logged after its last snapshot"
             );
@@ -106,7 +107,7 @@ internal static class BackupCommand
 
         yield return Warning(
             $"writes that other replicas acknowledged after position {report.Header.Position} are missing",
-            "If more directories survive, back up each, and restore the highest position. Never start the old replicas again."
+            $"If more directories survive, back up each, and restore the highest rank: compare its three numbers from the left. This one has {report.Rank}. Never start the old replicas again."
         );
         if (report.Unconfirmed > 0)
             yield return Warning(

@@ -54,7 +54,10 @@ internal sealed record NextDeployment(
             $"{protocol.Program.Name}.mommie",
             Page.Resource($"services/{protocol.Program.Name}.mommie")
         );
-        var timeouts = File is null && Protocol is null ? current.Timeouts.ToDictionary() : [];
+        var timeouts =
+            File is not null ? []
+            : Protocol is null ? current.Timeouts.ToDictionary()
+            : Tuned(current, protocol);
         foreach (var (name, time) in Options.Plan.Timeouts)
             timeouts[name] = time;
 
@@ -73,6 +76,15 @@ internal sealed record NextDeployment(
                     "Use pairwise MACs, signatures or TLS."
                 )
             : (prepared with { Plan = plan with { Limits = request.LimitsOver(current.Limits) } }, next);
+    }
+
+    // The timeouts that differ from their defaults, as far as the next program has them.
+    private static Dictionary<string, long> Tuned(Plan current, ServiceProtocol next)
+    {
+        var (usual, known) = (ServiceProtocol.Of(current).DefaultPlan().Timeouts, next.DefaultPlan().Timeouts);
+        return current
+            .Timeouts.Where(time => known.ContainsKey(time.Key) && usual.GetValueOrDefault(time.Key) != time.Value)
+            .ToDictionary();
     }
 
     private static string Default(ServiceProtocol protocol) => Page.Resource($"services/{protocol.DeploymentFile}");

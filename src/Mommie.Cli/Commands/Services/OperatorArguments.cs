@@ -21,7 +21,7 @@ internal sealed class OperatorArguments(bool isRequired = true)
     internal Option<string> Keys { get; } =
         new("--keys")
         {
-            Description = "The service's key directory, or that of its last client, which is the operator's",
+            Description = "The service's key directory, or an operator's: at first, that of its last client",
             HelpName = "DIR",
             Required = isRequired,
         };

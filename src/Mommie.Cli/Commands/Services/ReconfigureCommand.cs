@@ -26,7 +26,17 @@ internal sealed class ReconfigureCommand
     );
     private readonly Option<string[]> remove = Words(
         "--remove",
-        "Remove a replica, and revoke the credential of that name",
+        "Remove a replica or an operator, or revoke a credential",
+        "NAME"
+    );
+    private readonly Option<string[]> addOperator = Words(
+        "--add-operator",
+        "Add an operator: its card, or its NAME to make it in DIR",
+        "CARD"
+    );
+    private readonly Option<string[]> absent = Words(
+        "--absent",
+        "Go on without a member that is down; its seat stays vacant until it is replaced",
         "NAME"
     );
     private readonly Option<bool> rotate = new("--rotate-keys")
@@ -76,6 +86,8 @@ internal sealed class ReconfigureCommand
             add,
             replace,
             remove,
+            addOperator,
+            absent,
             rotate,
             protocol,
             deployment,
@@ -121,7 +133,18 @@ internal sealed class ReconfigureCommand
             Add = parse.GetRequiredValue(add),
             Replace = parse.GetRequiredValue(replace),
             Remove = parse.GetRequiredValue(remove),
+            AddOperators = parse.GetRequiredValue(addOperator),
+            Absent = parse.GetRequiredValue(absent),
             RotatesCredentials = parse.GetValue(rotate),
+            ChangesDeployment = new Option[]
+            {
+                protocol,
+                deployment,
+                encrypt,
+                plan.Timeouts,
+                limits.Option,
+                plan.Mechanisms,
+            }.Any(option => parse.GetResult(option) is { Implicit: false }),
         };
 
     private NextDeployment Next(ParseResult parse) =>

@@ -26,18 +26,28 @@ internal static class SkipCommand
                 "The batch, as the replicas' logs name it; by default, the one that those in DIR died executing",
             HelpName = "N",
         };
+        var undo = new Option<bool>("--undo") { Description = "Instead: take back the skip of --position" };
         var command = new Command("skip", "Skip a batch of calls that stops every replica of a service")
         {
             keys,
             position,
+            undo,
         };
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(undo) is { Implicit: false } && result.GetResult(position) is null)
+                result.AddError("--undo needs --position");
+        });
         command.SetAction(parse =>
-            session.Run(parse, renderer => Run(renderer, parse.GetRequiredValue(keys), parse.GetValue(position)))
+            session.Run(
+                parse,
+                renderer => Run(renderer, parse.GetRequiredValue(keys), parse.GetValue(position), parse.GetValue(undo))
+            )
         );
         return command;
     }
 
-    private static ExitCode Run(IRenderer renderer, string root, long? given)
+    private static ExitCode Run(IRenderer renderer, string root, long? given, bool isUndone)
     {
         try
         {
@@ -58,12 +68,16 @@ internal static class SkipCommand
                 throw new InputException("MOM8001", "", "--position must be at least 1", null);
             foreach (var replica in replicas)
             {
-                replica.Skip(position);
-                renderer.Line($"{replica.Directory} will skip the batch at position {position}");
+                replica.SetSkipped(position, !isUndone);
+                renderer.Line(
+                    $"{replica.Directory} will {(isUndone ? "not " : "")}skip the batch at position {position}"
+                );
             }
 
             if (replicas.Count < ServiceDirectory.Read(replicas[0].Directory).Replicas.Count)
-                renderer.Line($"next, for every other replica: mommie skip --keys DIR --position {position}");
+                renderer.Line(
+                    $"next, for every other replica: mommie skip --keys DIR --position {position}{(isUndone ? " --undo" : "")}"
+                );
             renderer.Line("then restart all replicas");
             renderer.Diagnostics([], ExitCode.Ok);
             return ExitCode.Ok;

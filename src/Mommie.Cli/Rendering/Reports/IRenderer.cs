@@ -1,4 +1,5 @@
 using Mommie.Api;
+using Mommie.Cli.Commands;
 using Mommie.Cluster;
 using Mommie.Cluster.Optimizing;
 using Mommie.Cluster.Simulating;
@@ -63,6 +64,9 @@ internal interface IRenderer
     /// <param name="report">The nodes.</param>
     /// <param name="listsPeers">Whether text has a table of each node's peers.</param>
     void Status(StatusReport report, bool listsPeers);
+
+    /// <summary>What the members of a service have said.</summary>
+    void Service(ServiceStatus status) => Diagnostics(status.Diagnostics, status.Code);
 
     /// <summary>What <c>doctor</c> found.</summary>
     void Health(HealthReport report);

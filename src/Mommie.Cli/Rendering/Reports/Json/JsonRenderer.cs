@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Mommie.Api;
+using Mommie.Cli.Commands;
 using Mommie.Cluster;
 using Mommie.Cluster.Optimizing;
 using Mommie.Cluster.Simulating;
@@ -147,6 +148,17 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
             json.WriteString("verdict", VerdictOf(report.Code));
             StatusDocument.Write(json, report);
             WriteDiagnostics(json, report.Diagnostics);
+        });
+
+    /// <inheritdoc/>
+    public void Service(ServiceStatus status) =>
+        Write(json =>
+        {
+            json.WriteString("verdict", VerdictOf(status.Code));
+            json.WriteStartArray("nodes");
+            json.WriteEndArray();
+            ServiceDocument.Write(json, status);
+            WriteDiagnostics(json, status.Diagnostics);
         });
 
     /// <inheritdoc/>

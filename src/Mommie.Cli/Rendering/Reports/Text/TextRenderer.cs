@@ -1,4 +1,5 @@
 using Mommie.Api;
+using Mommie.Cli.Commands;
 using Mommie.Cluster;
 using Mommie.Cluster.Optimizing;
 using Mommie.Cluster.Simulating;
@@ -182,6 +183,14 @@ internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
         foreach (var line in StatusText.Lines(report, listsPeers, style))
             output.WriteLine(line);
         Diagnostics(report.Diagnostics, report.Code);
+    }
+
+    /// <inheritdoc/>
+    public void Service(ServiceStatus status)
+    {
+        foreach (var line in ServiceText.Lines(status, style))
+            output.WriteLine(line);
+        Diagnostics(status.Diagnostics, status.Code);
     }
 
     /// <inheritdoc/>

@@ -1,0 +1,95 @@
+using Mommie.Api;
+using Mommie.Replication.Directories;
+using Mommie.Replication.Operating;
+using Mommie.Replication.Sessions;
+using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Nodes;
+using Mommie.Tooling.Input;
+
+namespace Mommie.Cli.Commands;
+
+/// <summary>The result of <c>mommie status --service</c>.</summary>
+internal sealed record ServiceStatus(Survey Survey)
+{
+    internal ExitCode Code => Diagnostics.Any(d => d.Severity == Severity.Error) ? ExitCode.Refuted : ExitCode.Ok;
+
+    /// <summary>How many more members may fail; negative without a quorum.</summary>
+    internal int Spare => Survey.Reports.Count() - Survey.Chain.Head.Quorum;
+
+    internal IReadOnlyList<Diagnostic> Diagnostics =>
+        [
+            .. Survey.Members.Where(found => found.Report is null).Select(Missing),
+            .. Survey
+                .Members.Where(found => found.Skew.Duration().TotalMilliseconds > ServiceClock.MaxSkew)
+                .Select(Skewed),
+            .. Survey.Leader is null && Spare >= 0
+                ? [Diagnose(Severity.Error, "no replica leads", null)]
+                : Array.Empty<Diagnostic>(),
+        ];
+
+    /// <summary>Whether a directory holds credentials and nothing that runs here, so that only the service can be meant.</summary>
+    internal static bool IsOnlyCallers(string root) =>
+        Reading(
+            root,
+            () =>
+                CallerDirectory.All(root) is { Count: > 0 } all
+                && all.TrueForAll(caller =>
+                    !caller.IsHost && !File.Exists(Path.Combine(caller.Location, KeyFiles.Started))
+                )
+        );
+
+    /// <summary>Asks with an operator's credential if there is one, since that is never revoked.</summary>
+    internal static ServiceStatus Take(string root, CancellationToken stop) =>
+        Reading(
+            root,
+            () =>
+            {
+                var caller =
+                    CallerDirectory.OfOperator(root)
+                    ?? CallerDirectory.For(new() { Keys = root })
+                    ?? throw new InputException(
+                        "MOM8002",
+                        root,
+                        "it holds no credential of a service",
+                        "Name a caller's or a replica's directory. A service has credentials from format 3 on."
+                    );
+                return new ServiceStatus(Survey.TakeAsync(caller, caller.ReadChain(), stop).GetAwaiter().GetResult());
+            }
+        );
+
+    private static T Reading<T>(string root, Func<T> read)
+    {
+        try
+        {
+            return read();
+        }
+        catch (Exception e) when (e is SettingException or IOException or UnauthorizedAccessException)
+        {
+            throw new InputException(
+                "MOM8002",
+                root,
+                $"it cannot be read: {e.Message}",
+                "Run as the user who owns it."
+            );
+        }
+    }
+
+    private static Diagnostic Missing(MemberFinding found) =>
+        Diagnose(
+            Severity.Error,
+            $"{found.Member.Name} is missing: {found.Problem}",
+            found.Member.SigningKey is null
+                ? $"Stop its host, delete its directory, and run `mommie reconfigure --replace {found.Member.Name}`."
+                : null
+        );
+
+    private static Diagnostic Skewed(MemberFinding found) =>
+        Diagnose(
+            Severity.Warning,
+            $"the clock of {found.Member.Name} is {(long)found.Skew.Duration().TotalSeconds} s {(found.Skew > TimeSpan.Zero ? "ahead of" : "behind")} this machine's",
+            "Synchronise the clocks: the deadlines of calls depend on them."
+        );
+
+    private static Diagnostic Diagnose(Severity severity, string message, string? fix) =>
+        Diagnostic.Create("MOM6041", severity, SourceSpan.WholeFile(""), message, fix);
+}
