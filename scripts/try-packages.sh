@@ -46,6 +46,7 @@ step dotnet new install Mommie.Templates
 step dotnet new mommie-service -n Shop
 step dotnet build Shop
 cd Shop
+step dotnet test --project Tests
 [ "$(cat ./*.cs | wc -l)" -lt 80 ] || { echo "FAILED: the template has 80 lines of C# or more"; exit 1; }
 
 # serve NAME ARGUMENTS...: starts the service in the background, and notes its process and address.

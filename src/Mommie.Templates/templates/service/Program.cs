@@ -1,10 +1,10 @@
-using System.Net;
-using Microsoft.AspNetCore.Http.Features;
 using Service1;
 
+NodeService.ExitOnFailedStart();
 var builder = WebApplication.CreateBuilder(args);
 var config = builder.Configuration;
 var options = new ReplicationOptions { Keys = config["keys"] ?? "keys", Replica = config["replica"] };
+options = options with { Listen = config["listen"] };
 if (args is ["keys", var protocol, .. var addresses])
 {
     ServiceKeys.Create(options.Keys, Enum.Parse<ReplicationProtocol>(protocol, ignoreCase: true), addresses);

@@ -1,0 +1,18 @@
+using Mommie.Replication.Testing;
+using Xunit;
+
+namespace Service1.Tests;
+
+public sealed class SimulationTests
+{
+    // Add each new kind of command here. A failure names its seed: `new SimulationOptions { Seed = … }` repeats that run.
+    [Fact]
+    public void No_value_is_lost_when_replicas_crash_and_keys_change() =>
+        ServiceSimulation.Run(
+            () => new KeyValueStore(),
+            command: random => (Command)new Put(Key(random), $"value {random.Next()}"),
+            query: random => new Get(Key(random))
+        );
+
+    private static string Key(Random random) => $"key {random.Next(20)}";
+}
