@@ -21,9 +21,6 @@ internal delegate Task<AnswerBatch> BatchLane(CallBatch batch, Func<bool> isAban
 /// </remarks>
 internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxBatchBytes)
 {
-    /// <summary>For the headers of a batch, its envelope, and the protocol's call that carries it.</summary>
-    public const int OverheadBytes = 256;
-
     // With no more calls than this in flight, a free lane does not wait for the queue to grow.
     private const int LightLoad = 8;
 
@@ -60,6 +57,9 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
     /// <summary>Completes when the calls that have been given up so far are settled; null if they are.</summary>
     public Task? Settling => settled?.Task;
 
+    /// <summary>Whether a lane has failed, and takes no more batches.</summary>
+    public bool HasLostLane => Volatile.Read(ref running) < lanes.Count;
+
     private bool IsBatchDue =>
         queue.Count > 0
         && settled is null
@@ -74,9 +74,6 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
             ],
             maxBatchBytes
         );
-
-    /// <summary>Leaves room for the deadlines that an envelope adds to the smallest calls.</summary>
-    public static int BatchBytes(HostLimits limits) => Math.Min(256 << 10, (limits.CallBytes - OverheadBytes) / 3);
 
     public static OutcomeUnknownException TimedOut(TimeSpan timeout) =>
         new(

@@ -38,7 +38,7 @@ internal sealed class LaneSet : IAsyncDisposable
         (gateway, Limits) = OpenGateway(open);
         Batcher = CallBatcher.Over(
             [.. names.Select(name => (Lane)(op => SubmitAsync(new(name), op)))],
-            CallBatcher.BatchBytes(Limits)
+            CallLimits.BatchBytes(Limits)
         );
     }
 
@@ -52,7 +52,7 @@ internal sealed class LaneSet : IAsyncDisposable
     /// <inheritdoc cref="ClientGateway.Completion"/>
     public Task Completion => gateway.Completion;
 
-    public bool HasFailed => !isDisposed && Completion.IsFaulted;
+    public bool HasFailed => !isDisposed && (Completion.IsFaulted || Batcher.HasLostLane);
 
     /// <summary>Completes when the clients have recovered their logs.</summary>
     public async Task StartAsync()

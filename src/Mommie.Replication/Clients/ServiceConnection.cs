@@ -96,7 +96,14 @@ internal sealed class ServiceConnection : IAsyncDisposable
 
     /// <inheritdoc cref="OfCaller"/>
     public static ServiceConnection OfOperator(ReplicationOptions options, ILogger logger) =>
-        new(CallerDirectory.OfOperator(options.Keys), keys => [keys.Operator], options, logger);
+        CallerDirectory.OfOperator(options.Keys) is var own
+        && own is null
+        && CallerDirectory.All(options.Keys) is [var other, ..]
+        && other.ReadChain().Head.Configuration is { HasClientLanes: false } head
+            ? throw new SettingException(
+                $"{options.Keys} has no operator's credential: name the directory of {string.Join(" or ", head.Operators.Select(known => known.Name))}"
+            )
+            : new(own, keys => [keys.Operator], options, logger);
 
     /// <summary>Has a call executed, and returns the payload of its answer.</summary>
     public async Task<ReadOnlyMemory<byte>> CallAsync(Call call, CancellationToken cancellation) =>
@@ -168,7 +175,7 @@ internal sealed class ServiceConnection : IAsyncDisposable
 
     private void CheckSize(Call call)
     {
-        if (limits.CallBytes - CallBatcher.OverheadBytes is var most && call.Payload.Length > most)
+        if (CallLimits.PayloadBytes(limits) is var most && call.Payload.Length > most)
         {
             throw new CallRefusedException(
                 $"the command takes {call.Payload.Length} bytes, and the limit is {most}: split it into smaller ones"

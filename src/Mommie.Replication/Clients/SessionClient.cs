@@ -55,11 +55,11 @@ internal sealed class SessionClient : IDisposable
         OwnReplica = preferred;
         Queries = new(
             [.. readers.Select(reader => (BatchLane)((batch, isAbandoned) => QueryAsync(reader, batch, isAbandoned)))],
-            CallBatcher.BatchBytes(limits)
+            CallLimits.BatchBytes(limits)
         );
         Batcher = new(
             [.. sessions.Select(session => (BatchLane)((batch, isAbandoned) => RunAsync(session, batch, isAbandoned)))],
-            CallBatcher.BatchBytes(limits)
+            CallLimits.BatchBytes(limits)
         )
         {
             Settles = true,

@@ -1,5 +1,6 @@
 using Mommie.Replication.Epochs;
 using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Replication.Directories;
@@ -7,6 +8,8 @@ namespace Mommie.Replication.Directories;
 /// <summary>A caller's credential and its copy of the chain. It may be read-only, and is used by any number of processes.</summary>
 internal sealed record CallerDirectory(string Location, string Name)
 {
+    private const string RevokedFile = "revoked";
+
     /// <summary>Whether it is a replica's directory, whose files that replica's host manages.</summary>
     public bool IsHost => HostDirectory.IsReplica(Location, Name);
 
@@ -30,7 +33,8 @@ internal sealed record CallerDirectory(string Location, string Name)
 
         // A host's own credential is valid only while it is a member.
         var latest = Latest(all)?.Head.Configuration;
-        return all.OrderBy(caller =>
+        return all.OrderBy(caller => File.Exists(Path.Combine(caller.Location, RevokedFile)))
+            .ThenBy(caller =>
                 latest?.FindOperator(caller.Name) is not null ? 2
                 : caller.IsHost ? 1
                 : 0
@@ -55,7 +59,16 @@ internal sealed record CallerDirectory(string Location, string Name)
         var credential = Credential.Load(directory) is null
             ? Credential.LoadOrCreate(directory, name)
             : Credential.Renew(directory);
-        chain.Save(directory);
+        File.Delete(Path.Combine(directory, RevokedFile));
+        if (
+            Chain.Load(directory) is not { } own
+            || own.First.Id != chain.First.Id
+            || own.Links.Count < chain.Links.Count
+        )
+        {
+            chain.Save(directory);
+        }
+
         return new(credential.Name, credential.Keys[^1].Public, null, null);
     }
 
@@ -69,6 +82,10 @@ internal sealed record CallerDirectory(string Location, string Name)
     public string AddressOf(Epoch epoch, Member member) =>
         (epoch.Number == 0 ? ServiceDirectory.TryRead(Location)?.Addresses.GetValueOrDefault(member.Name) : null)
         ?? member.Address;
+
+    /// <summary>Keeps a process that names no credential from choosing this one.</summary>
+    public void MarkRevoked() =>
+        Disk.Replace(Path.Combine(Location, RevokedFile), "This credential has been revoked.\n"u8);
 
     /// <summary>Stores a longer chain if it can, so that a later start does not depend on hosts that may be gone by then.</summary>
     public void Remember(Chain chain)

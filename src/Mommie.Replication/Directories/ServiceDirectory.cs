@@ -1,5 +1,6 @@
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Execution;
+using Mommie.Replication.Messages;
 using Mommie.Replication.Protocols;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Modules.Keys;
@@ -136,7 +137,7 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
     public int MaxOpBytes(HostLimits limits) =>
         Format < ServiceHeader.SessionFormat
             ? limits.CallBytes
-            : Math.Max(limits.CallBytes, IsSuccessor ? Page.MaxLength : 0) + (64 << 10);
+            : (IsSuccessor ? Page.MaxLength : CallLimits.EnvelopeBytes(limits)) + (64 << 10);
 
     // Other principals' directories may belong to other users. They are an error only if none can be read.
     private static string? FirstDirectory(string root) =>

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json.Serialization;
 using Mommie.Runtime.Modules.Plans;
 
 namespace Mommie.Replication.Epochs;
@@ -18,7 +19,7 @@ internal sealed record Card(
     byte[] AgreementKey,
     IReadOnlyDictionary<string, byte[]> Issuers,
     IReadOnlyDictionary<string, string> Channels,
-    byte[]? CallerKey = null
+    [property: JsonConverter(typeof(OptionalKeyConverter))] byte[]? CallerKey = null
 );
 
 /// <summary>A deployment as its operator wrote it, from which the next one is derived.</summary>

@@ -13,13 +13,22 @@ namespace Mommie.Replication.Epochs;
 internal sealed record Member(
     string Name,
     string Address,
-    byte[]? SigningKey,
+    [property: JsonConverter(typeof(OptionalKeyConverter))] byte[]? SigningKey,
     string? TlsPin,
     IReadOnlyList<string> Lanes
 );
 
-/// <summary>A credential; a null key revokes it.</summary>
-internal sealed record Caller(string Name, byte[]? Key);
+/// <summary>A credential, or the end of one.</summary>
+internal sealed record Caller(string Name, byte[]? Key)
+{
+    /// <summary>A null key arrives as an empty one: see <see cref="OptionalKeyConverter"/>.</summary>
+    [JsonIgnore]
+    public bool IsRevocation => Key is null or [];
+
+    /// <summary>In format 4, the key that a rotation replaces. If an ordered command has changed that since, the command wins.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public byte[]? Replaces { get; init; }
+}
 
 /// <summary>Credentials that an ordered command adds, replaces or revokes.</summary>
 internal sealed record CallerChange(IReadOnlyList<Caller> Callers);

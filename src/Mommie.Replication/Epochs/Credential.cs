@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Nodes;
@@ -12,7 +13,12 @@ internal sealed record CredentialFile(string Name, IReadOnlyList<byte[]> Seeds);
 /// <param name="CallerKey">The key of its credential.</param>
 /// <param name="Address">Where a replica's host listens; null for a caller.</param>
 /// <param name="TlsPin">The key with which that host serves TLS until it is a member.</param>
-internal sealed record IdentityCard(string Name, byte[]? CallerKey, string? Address, string? TlsPin)
+internal sealed record IdentityCard(
+    string Name,
+    [property: JsonConverter(typeof(OptionalKeyConverter))] byte[]? CallerKey,
+    string? Address,
+    string? TlsPin
+)
 {
     public const string FileName = "card.json";
 }

@@ -153,7 +153,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
 
         RestoreLibrary(parts);
         (Position, rehearsed) = (Position + staged, null);
-        Sessions.Callers = Sessions.Callers.HandOver(configuration);
+        Sessions.Callers = Sessions.Callers.HandOver(configuration, Sessions.IsFormat4);
         Sessions.Clock.HandOver(configuration);
     }
 

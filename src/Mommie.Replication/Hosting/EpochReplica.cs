@@ -61,7 +61,7 @@ internal sealed class EpochReplica : IAsyncDisposable
         (protocol, supervisor) = (directory.Protocol, (ReplicaSupervisor)setup.Extension!);
         setup = application.Complete(Placed(setup)).WithContent() with { Acceptor = door.EntranceOf(tag ?? "") };
         setup.Content?.SharePages(id => host.FindPinned(id, except: this)?.Page);
-        MaxEnvelopeBytes = setup.Limits.CallBytes;
+        MaxEnvelopeBytes = CallLimits.EnvelopeBytes(setup.Limits);
         try
         {
             if (initial?.Own.Configuration.Find(name)?.Lanes is { Count: > 0 } lanes)

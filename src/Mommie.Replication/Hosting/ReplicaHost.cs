@@ -340,6 +340,11 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
             directory.SaveAddress(Address);
             await directory.EraseAsync(slot, IsChosen(slot) ? stopping.Token : new(canceled: true)).NoContext();
             ImmutableInterlocked.Update(ref slots, list => list.Remove(slot));
+            if (!IsChosen(slot))
+            {
+                staging.NoteErased(slot.Proposal!.Epoch);
+            }
+
             Report(slot);
             Wake.Pulse();
         }

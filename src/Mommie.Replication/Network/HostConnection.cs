@@ -33,16 +33,21 @@ internal abstract class HostConnection(string pin) : IDisposable
     )
     {
         using var deadline = new Deadline(ConnectTime, cancellation);
-        var stream = await ConnectAsync(address, FrontDoor.ServicePreamble, deadline.Token).NoContext();
+        Stream? stream = null;
         try
         {
+            stream = await ConnectAsync(address, FrontDoor.ServicePreamble, deadline.Token).NoContext();
             var (secured, pin) = await Tls.Current.ConnectAsync(stream, serverName, deadline.Token).NoContext();
+            stream = null;
             return new TlsConnection(secured, pin);
         }
-        catch
+        catch (OperationCanceledException e) when (!cancellation.IsCancellationRequested)
         {
-            await stream.DisposeAsync().NoContext();
-            throw;
+            throw new IOException($"no answer within {ConnectTime.TotalSeconds} s", e);
+        }
+        finally
+        {
+            await (stream?.DisposeAsync() ?? default).NoContext();
         }
     }
 

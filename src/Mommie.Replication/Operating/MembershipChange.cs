@@ -25,6 +25,8 @@ internal sealed class MembershipChange(
     // The plain callers among them that were named in the request.
     private readonly HashSet<string> named = [];
 
+    private readonly HashSet<string> removed = [];
+
     // Directories are made only after the proof, so that a refused command leaves none behind.
     private readonly List<Action> deferred = [];
 
@@ -74,6 +76,15 @@ internal sealed class MembershipChange(
         foreach (var caller in CallerDirectory.All(root).Where(caller => !caller.IsHost))
         {
             caller.Remember(longer);
+            if (
+                removed.Contains(caller.Name)
+                && !IsOperator(caller.Name)
+                && changed.LastOrDefault(c => c.Name == caller.Name)?.IsRevocation != false
+            )
+            {
+                caller.MarkRevoked();
+            }
+
             Credential.DropOlder(
                 caller.Location,
                 changed.Concat(operators).LastOrDefault(c => c.Name == caller.Name)?.Key
@@ -106,6 +117,7 @@ internal sealed class MembershipChange(
         var needsHandover =
             members.RemoveAll(member => member.Name == name) + operators.RemoveAll(other => other.Name == name) > 0;
         NeedsHandover |= needsHandover;
+        removed.Add(name);
         if (IsCaller(name))
         {
             changed.Add(new(name, null));
@@ -175,7 +187,16 @@ internal sealed class MembershipChange(
             return;
         }
 
-        Admit(new(name, null, address, null), replaces, isOperator);
+        // A repetition keeps the key, of which there may be copies by now.
+        var card = new IdentityCard(name, null, address, null);
+        var isRepeat = !replaces && address is null && IsRepeat(card) && !changed.Contains(new(name, null));
+        Admit(card, replaces, isOperator);
+        if (isRepeat)
+        {
+            Notes.Add($"{name} exists already, and keeps its key");
+            return;
+        }
+
         deferred.Add(() => Enter(Cards.Join(root, name, address, chain), isOperator));
         if (address is null && !replaces && !isOperator)
         {
@@ -195,9 +216,15 @@ internal sealed class MembershipChange(
             .Except(members.Select(m => m.Name))
             .ToList();
         var local = CallerDirectory.All(root).FindAll(caller => valid.Contains(caller.Name));
-        local.ForEach(caller =>
-            SetKey(new(caller.Name, Credential.Renew(caller.Location).Keys[^1].Public), isOperator: false)
-        );
+        foreach (var caller in local)
+        {
+            var old = known.Revoked is null ? null : known.Callers.FirstOrDefault(c => c.Name == caller.Name)?.Key;
+            SetKey(
+                new(caller.Name, Credential.Renew(caller.Location).Keys[^1].Public) { Replaces = old },
+                isOperator: false
+            );
+        }
+
         if (valid.Except(local.Select(caller => caller.Name)).ToList() is { Count: > 0 } remote)
         {
             Notes.Add(
@@ -214,11 +241,14 @@ internal sealed class MembershipChange(
 
         // A card's credential is registered with its replica, so a known one means that this card has been added.
         if (
-            isMember
+            members.Exists(member => member.Name == card.Name && !member.IsAbsent)
             && card.CallerKey is { } key
             && Configurations.SelectMany(c => c.Callers).Any(c => key.AsSpan().SequenceEqual(c.Key))
         )
         {
+            Notes.Add(
+                $"this card of {card.Name} has been used; to replace that replica, make one in an empty directory"
+            );
             return;
         }
 

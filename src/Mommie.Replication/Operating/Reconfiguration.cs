@@ -61,10 +61,13 @@ internal sealed class Reconfiguration(ServiceConnection connection, IChangeHost 
 
     private SessionClient Client => connection.Sessions!;
 
-    public async Task<HandoverProgress> DescribeAsync(CancellationToken cancellation) =>
-        ServiceJson.Read<HandoverProgress>(
-            (await connection.CallAsync(Call.Of(CallKind.Describe), cancellation).NoContext()).Span
-        );
+    /// <summary>What the service says of itself, without the revoked credentials that format 3 still lists.</summary>
+    public async Task<HandoverProgress> DescribeAsync(CancellationToken cancellation)
+    {
+        var answer = await connection.CallAsync(Call.Of(CallKind.Describe), cancellation).NoContext();
+        var progress = ServiceJson.Read<HandoverProgress>(answer.Span);
+        return progress with { Callers = [.. progress.Callers.Where(caller => !caller.IsRevocation)] };
+    }
 
     /// <summary>The current members, as candidates for the next epoch.</summary>
     public List<Candidate> Members() =>

@@ -31,6 +31,7 @@ internal readonly record struct Rank(int Epoch, long Term, long Position)
 /// <param name="Batches">How many batches the restored service will execute.</param>
 /// <param name="Unconfirmed">How many of those the replica had not yet seen committed.</param>
 /// <param name="Divergence">Why the replica was stopped as diverged; null if it was not.</param>
+/// <param name="Interrupted">The batch that it was executing when it died, unless that is skipped.</param>
 internal sealed record RescueReport(
     string Replica,
     BackupHeader Header,
@@ -38,7 +39,8 @@ internal sealed record RescueReport(
     Rank Rank,
     int Batches,
     int Unconfirmed,
-    string? Divergence
+    string? Divergence,
+    long? Interrupted
 );
 
 /// <summary>Writes a backup from the directory of one stopped replica.</summary>
@@ -130,7 +132,8 @@ internal static class ReplicaRescuer
             new(initial?.Own.Number ?? 0, term, counter.Position),
             batches.Count,
             unconfirmed,
-            files.Diverged
+            files.Diverged,
+            files.Executing is { } position && !files.Skipped.Contains(position) ? position : null
         );
     }
 

@@ -87,11 +87,11 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
 
         // A leaked credential must not have to wait for a proof, or for a handover that may fail.
         var isFormat4 = known.Revoked is not null;
-        await AdmitAsync(isFormat4 ? [.. change.Named.Where(caller => caller.Key is null)] : [], stop).NoContext();
+        await AdmitAsync(isFormat4 ? [.. change.Named.Where(caller => caller.IsRevocation)] : [], stop).NoContext();
         if (isFormat4 && !change.NeedsHandover && !sessions.UsesLanes)
         {
             change.Prepare();
-            await AdmitAsync([.. change.Named.Where(caller => caller.Key is not null)], stop).NoContext();
+            await AdmitAsync([.. change.Named.Where(caller => !caller.IsRevocation)], stop).NoContext();
         }
         else if (!await HandOverAsync(handover, change, isFormat4, stop).NoContext())
         {
@@ -131,7 +131,7 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
                 .Connection.CallAsync(new(CallKind.Admit, ServiceJson.Write(new CallerChange(callers))), stop)
                 .NoContext();
             callers.ForEach(caller =>
-                host.Say($"the credential of {caller.Name} is {(caller.Key is null ? "revoked" : "valid")}")
+                host.Say($"the credential of {caller.Name} is {(caller.IsRevocation ? "revoked" : "valid")}")
             );
         }
     }
@@ -152,7 +152,7 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
         }
 
         change.Prepare();
-        await AdmitAsync(isFormat4 ? [.. change.Named.Where(caller => caller.Key is not null)] : [], stop).NoContext();
+        await AdmitAsync(isFormat4 ? [.. change.Named.Where(caller => !caller.IsRevocation)] : [], stop).NoContext();
         foreach (var member in change.Members.Where(member => member.IsNew))
         {
             host.Say($"start the host of {member.Name} at {member.Address}, unless it is running");

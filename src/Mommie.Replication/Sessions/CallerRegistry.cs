@@ -6,7 +6,7 @@ using Mommie.Replication.Epochs;
 namespace Mommie.Replication.Sessions;
 
 /// <summary>The replicated credentials. Those of the operators are in the epoch's configuration instead.</summary>
-/// <param name="Keys">The public keys, by name.</param>
+/// <param name="Keys">The public keys, by name. Format 3 keeps an empty one for a credential that is revoked.</param>
 /// <param name="OldKeys">Those from before format 4, the operator's included, whose signatures need not name the epoch.</param>
 /// <param name="Revoked">The names that an ordered command has revoked, and none has admitted since.</param>
 internal sealed record CallerRegistry(
@@ -59,21 +59,32 @@ internal sealed record CallerRegistry(
 
     public CallerRegistry WithOld(IEnumerable<Caller> callers) => this with { OldKeys = Apply(OldKeys, callers) };
 
+    /// <summary>Drops the empty keys, as format 4 does.</summary>
+    public CallerRegistry Pruned() => this with { Keys = Prune(Keys), OldKeys = Prune(OldKeys) };
+
     /// <summary>The same for an ordered command, whose revocations outlast a configuration that was signed before.</summary>
     public CallerRegistry Ordered(IReadOnlyList<Caller> callers) =>
-        With(callers) with
+        With(callers).Pruned() with
         {
             Revoked = callers.Aggregate(
                 Revoked,
-                (names, caller) => caller.Key is null ? names.Add(caller.Name) : names.Remove(caller.Name)
+                (names, caller) => caller.IsRevocation ? names.Add(caller.Name) : names.Remove(caller.Name)
             ),
         };
 
     /// <summary>The credentials of an epoch that opens. A new member may have the name of a revoked caller.</summary>
-    public CallerRegistry HandOver(Configuration configuration)
+    public CallerRegistry HandOver(Configuration configuration, bool isFormat4)
     {
+        if (!isFormat4)
+        {
+            return With(configuration.Callers);
+        }
+
         var revoked = Revoked.Except(configuration.Members.Select(member => member.Name));
-        return With(configuration.Callers.Where(caller => !revoked.Contains(caller.Name))) with { Revoked = revoked };
+        bool IsCurrent(Caller caller) =>
+            !revoked.Contains(caller.Name)
+            && caller.Replaces?.AsSpan().SequenceEqual(Keys.GetValueOrDefault(caller.Name)) != false;
+        return With(configuration.Callers.Where(IsCurrent)).Pruned() with { Revoked = revoked };
     }
 
     public void WriteTo(ArrayBufferWriter<byte> buffer, bool isFormat4)
@@ -97,6 +108,9 @@ internal sealed record CallerRegistry(
             keys,
             (all, caller) => caller.Key is null ? all.Remove(caller.Name) : all.SetItem(caller.Name, caller.Key)
         );
+
+    private static ImmutableSortedDictionary<string, byte[]> Prune(ImmutableSortedDictionary<string, byte[]> keys) =>
+        keys.RemoveRange(keys.Where(entry => entry.Value.Length == 0).Select(entry => entry.Key));
 
     private static void Write(ArrayBufferWriter<byte> buffer, ImmutableSortedDictionary<string, byte[]> keys)
     {

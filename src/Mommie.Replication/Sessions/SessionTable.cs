@@ -70,7 +70,7 @@ internal sealed class SessionTable
 
     /// <param name="oldCallers">The credentials that callers of format 3 may hold.</param>
     public void EnterFormat4(IEnumerable<Caller> oldCallers) =>
-        (Clock.IsFormat4, Callers) = (true, Callers.WithOld(oldCallers));
+        (Clock.IsFormat4, Callers) = (true, Callers.WithOld(oldCallers).Pruned());
 
     /// <summary>Executes an authenticated envelope at most once. One without calls only asks for a receipt.</summary>
     public Answer Execute(Envelope envelope, Func<List<Answer>> run)

@@ -19,6 +19,27 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
     private string Keys => scratch["keys"];
 
     [Fact]
+    public async Task No_limit_on_calls_stops_the_service_or_shuts_out_the_operator()
+    {
+        await using var service = LocalService.Create(Keys, ReplicationProtocol.Raft);
+        await service.StartAsync<TestMachine>();
+        await service.ReconfigureAsync([], "--limit", "CallBytes=4K");
+        var options = new ReplicationOptions
+        {
+            Keys = Keys,
+            Timeout = TimeSpan.FromSeconds(60),
+            Limits = new() { CallBytes = 8 << 20 },
+        };
+        await using var client = new ReplicatedClient<TestCommand, string>(options, service.Log);
+        Task<string> PutAsync(int bytes) => client.InvokeAsync(new("put", "a", new('x', bytes)), Cancel);
+        await Task.WhenAll(Enumerable.Range(0, 300).Select(_ => PutAsync(2000)));
+
+        await service.ReconfigureAsync([], "--limit", "CallBytes=8M");
+        await Assert.ThrowsAsync<CallRefusedException>(() => PutAsync(5_000_000));
+        await PutAsync((4 << 20) - 600);
+    }
+
+    [Fact]
     public async Task An_older_service_is_upgraded_gets_a_new_replica_and_becomes_encrypted_PBFT_without_a_stop()
     {
         await using var service = LocalService.CreateInFormat1(Keys, ReplicationProtocol.Raft);

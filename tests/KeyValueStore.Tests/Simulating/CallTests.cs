@@ -57,7 +57,7 @@ public sealed class CallTests
                 await caller.SendAsync("count");
                 foreach (var lead in new[] { TimeSpan.FromDays(1), TimeSpan.Zero })
                 {
-                    foreach (var host in cluster.Members.Take(cluster.Epochs.Head.Witnesses))
+                    foreach (var host in cluster.Members)
                     {
                         host.Machine.ClockLead = lead;
                         Assert.NotEqual(Unknown, await cluster.CallerAt(host).SendAsync("count"));

@@ -1,4 +1,6 @@
 using Mommie.Replication;
+using Mommie.Replication.Directories;
+using Mommie.Replication.Epochs;
 using Mommie.Replication.Operating;
 using Mommie.Replication.Testing.Scenarios;
 using Xunit;
@@ -137,12 +139,66 @@ public sealed class OperatorTests
         );
 
     [Fact]
+    public void A_rotation_revives_neither_a_revoked_nor_a_replaced_key() =>
+        Run(
+            ReplicationProtocol.Raft,
+            async cluster =>
+            {
+                var commands = new SimulatedOperator(cluster);
+                await commands.ChangeAsync(new() { Remove = ["c1"] });
+                cluster.World.Network.Cuts.Add(("operator", "r4"));
+                var rotation = commands.ChangeAsync(new() { Add = R4, RotatesCredentials = true });
+                await SecondsAsync(5);
+                await commands.ChangeAsync(new() { Remove = ["c2"], Replace = ["c3"] });
+                cluster.World.Network.Cuts.Clear();
+                Assert.Null((await rotation).Error);
+
+                string[] results =
+                [
+                    await cluster.Callers.Probe("c1").SendAsync("count"),
+                    await cluster.Callers.Probe("c2").SendAsync("count"),
+                    await cluster.Callers.Probe("c3").SendAsync("count"),
+                ];
+                Assert.Equal(["CallRefusedException", "CallRefusedException", "1"], results);
+                Assert.Equal("c3", CallerDirectory.For(new() { Keys = cluster.Keys })!.Name);
+            }
+        );
+
+    [Fact]
+    public void A_repeated_addition_keeps_the_key_and_a_revoked_name_is_free() =>
+        Run(
+            ReplicationProtocol.Raft,
+            async cluster =>
+            {
+                var (commands, request) = (
+                    new SimulatedOperator(cluster),
+                    new ChangeRequest { Add = ["web"], AddOperators = ["spare"] }
+                );
+                List<byte[]> Keys() =>
+                    [
+                        .. request
+                            .Add.Concat(request.AddOperators)
+                            .Select(name => Credential.Load(Path.Combine(cluster.Keys, name))!.Keys.Single().Public),
+                    ];
+                await commands.ChangeAsync(request);
+                var keys = Keys();
+                Assert.Null((await commands.ChangeAsync(request)).Error);
+                Assert.Equal(keys, Keys());
+
+                await commands.ChangeAsync(new() { Remove = ["web"] });
+                Assert.Null((await commands.ChangeAsync(new() { Add = ["web"] })).Error);
+                Assert.Equal("1", await cluster.Callers.Probe("web").SendAsync("count"));
+            }
+        );
+
+    [Fact]
     public void A_primary_does_not_yield_to_a_replica_that_is_down() =>
         Run(
             ReplicationProtocol.Pbft,
             async cluster =>
             {
                 await cluster["r2"].ShutDownAsync();
+                await SecondsAsync(1);
                 var (primary, transferred) = (cluster["r1"], true);
                 await primary.Process!.Start(async () =>
                     transferred = await new Leadership(primary.Host!).TransferAsync()

@@ -13,7 +13,20 @@ internal static class Script
     public static void Run(ReplicationProtocol protocol, Func<Cluster, Task> script, Troubles troubles = Troubles.None)
     {
         var setting = Campaign.Setting with { Protocol = protocol, Possible = Troubles.None, Certain = troubles };
-        var run = Scenario.Run(setting, 1, script, TestContext.Current.CancellationToken);
+        var output = TestContext.Current.TestOutputHelper!;
+        async Task LoggedAsync(Cluster cluster)
+        {
+            try
+            {
+                await script(cluster);
+            }
+            finally
+            {
+                output.WriteLine(string.Join('\n', cluster.World.Lines.TakeLast(80)));
+            }
+        }
+
+        var run = Scenario.Run(setting, 1, LoggedAsync, TestContext.Current.CancellationToken);
         Assert.True(run.Violations.Count == 0, run.Describe());
     }
 

@@ -114,6 +114,11 @@ internal static class BackupCommand
                 $"the backup includes {Batches(report.Unconfirmed)} that {report.Replica} had not seen committed: their callers may have had no answer",
                 null
             );
+        if (report.Interrupted is { } position)
+            yield return Warning(
+                $"{report.Replica} died while executing the batch at position {position}, which the restored service will execute too",
+                $"If that batch is what stopped the replicas, run `mommie skip --keys {directory}` and back up again."
+            );
         if (report.Divergence is { } reason)
             yield return Warning(reason, "Prefer another replica's directory.");
     }

@@ -31,6 +31,7 @@ internal sealed class ChangeHost(Session session, IRenderer renderer, Func<NextD
     {
         Dispose();
         renderer.Line(line);
+        session.Terminal.Output.Flush();
     }
 
     public void Wait(string text) => (progress ??= new(session.Terminal)).Begin(text);

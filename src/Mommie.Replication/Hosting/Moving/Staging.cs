@@ -10,6 +10,7 @@ internal sealed class Staging(HostDirectory directory)
 {
     public const string NoSpace = "has run out of disk space";
 
+    private const string Erased = "has erased the epoch";
     private const int RememberedFailures = 4;
 
     private readonly Lock gate = new();
@@ -46,6 +47,9 @@ internal sealed class Staging(HostDirectory directory)
         }
     }
 
+    /// <summary>A host that lags may introduce an erased epoch again. That is no failure to report.</summary>
+    public void NoteErased(Epoch epoch) => GiveUp(epoch, Erased);
+
     public bool HasGivenUp(Epoch epoch)
     {
         lock (gate)
@@ -57,7 +61,7 @@ internal sealed class Staging(HostDirectory directory)
     /// <summary>What the host says when its replica of a proposed epoch has failed.</summary>
     public string ReasonFor(Exception? cause) =>
         IsDiskLow ? NoSpace
-        : cause is NotSupportedException ? "has a build that lacks the state's version"
+        : cause?.GetBaseException() is NotSupportedException ? "has a build that lacks the state's version"
         : "cannot run the epoch; its log has the reason (event 106 or 3)";
 
     /// <summary>The failures, and the members that some staging replicas are not connected to.</summary>
@@ -74,7 +78,7 @@ internal sealed class Staging(HostDirectory directory)
             select new Hitch(epoch.Id, $"is not connected to {string.Join(", ", missing)}", IsFinal: false);
         lock (gate)
         {
-            return [.. failures, .. unconnected];
+            return [.. failures.Where(failure => failure.Reason != Erased), .. unconnected];
         }
     }
 }
