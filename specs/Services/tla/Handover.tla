@@ -1,6 +1,8 @@
 ------------------------------ MODULE Handover -------------------------------
 \* Generated from Handover.mommie. The state space is that of docs/semantics.md.
 \* A published statement is a record by, to, aud, rec: issuer, verifiers, auditors, record.
+\* Left out, since nothing that is checked depends on it:
+\*   variable holds
 EXTENDS Integers, FiniteSets, Sequences, TLC
 
 CONSTANTS
@@ -15,7 +17,9 @@ CONSTANTS
   first,          \* CONST Epoch, Handover.mommie:18
   maxSteps,       \* CONST Int, Handover.mommie:20
   expires,        \* CONST Bool, Handover.mommie:22
+  isFormat4,      \* CONST Bool, Handover.mommie:24
   Placements,     \* the sets of Byzantine principals that are tried
+  AtMost_giveUp,  \* how often each Client.giveUp may be called
   AtMost_submit,  \* how often each Client.submit may be called
   AtMost_move,    \* how often each Operator.move may be called
   Ints,           \* the integers of inputs and Byzantine nodes
@@ -24,11 +28,11 @@ CONSTANTS
 VARIABLES
   byz,              \* the Byzantine principals
   calls_move,       \* how often move was called
-  phase,            \* VAR Phase, Handover.mommie:60
-  state,            \* VAR State, Handover.mommie:61
-  loaded,           \* VAR Int, Handover.mommie:63
-  next,             \* VAR Epoch, Handover.mommie:65
-  step,             \* VAR Int, Handover.mommie:66
+  phase,            \* VAR Phase, Handover.mommie:63
+  state,            \* VAR State, Handover.mommie:64
+  loaded,           \* VAR Int, Handover.mommie:66
+  next,             \* VAR Epoch, Handover.mommie:68
+  step,             \* VAR Int, Handover.mommie:69
   started_Epoch,    \* whether INIT of Epoch has run
   fired_Execute,    \* the instances of Execute that have fired
   fired_Evict,      \* the instances of Evict that have fired
@@ -36,12 +40,13 @@ VARIABLES
   fired_Copy,       \* the instances of Copy that have fired
   fired_Freeze,     \* the instances of Freeze that have fired
   fired_Thaw,       \* the instances of Thaw that have fired
-  epoch,            \* VAR Epoch, Handover.mommie:182
-  issued,           \* VAR Int, Handover.mommie:183
-  completed,        \* VAR Int, Handover.mommie:184
-  since,            \* VAR Int, Handover.mommie:185
-  accepted,         \* GHOST VAR SET<(Call, Int)>, Handover.mommie:186
+  epoch,            \* VAR Epoch, Handover.mommie:190
+  issued,           \* VAR Int, Handover.mommie:191
+  completed,        \* VAR Int, Handover.mommie:192
+  since,            \* VAR Int, Handover.mommie:193
+  accepted,         \* GHOST VAR SET<(Call, Int)>, Handover.mommie:194
   calls_submit,     \* how often submit was called
+  calls_giveUp,     \* how often giveUp was called
   fired_Accept,     \* the instances of Accept that have fired
   fired_Follow,     \* the instances of Follow that have fired
   publishedCall,    \* the Call statements of honest issuers
@@ -54,8 +59,8 @@ VARIABLES
 vars ==
   <<byz, calls_move, phase, state, loaded, next, step, started_Epoch, fired_Execute, fired_Evict,
     fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, epoch, issued, completed, since, accepted,
-    calls_submit, fired_Accept, fired_Follow, publishedCall, publishedMove, publishedAnswer,
-    publishedPinned, publishedLoaded, publishedSealed>>
+    calls_submit, calls_giveUp, fired_Accept, fired_Follow, publishedCall, publishedMove,
+    publishedAnswer, publishedPinned, publishedLoaded, publishedSealed>>
 
 ------------------------------------------------------------------------------
 \* Values.
@@ -74,7 +79,9 @@ IsPositive(n) == n > 0 \/ Assert(FALSE, <<"a quorum of this many issuers", n>>)
 \* The elements of S with m <= index < n, counting from 0.
 Slice(S, m2, n) == SubSeq(S, IF m2 < 0 THEN 1 ELSE m2 + 1, IF n > Len(S) THEN Len(S) ELSE n)
 
-witnesses(e) == maxByzantine[e] + 1  \* Handover.mommie:47
+witnesses(e) == maxByzantine[e] + 1  \* Handover.mommie:49
+
+loaders(e) == IF isFormat4 THEN Cardinality(members[e]) ELSE witnesses(e)  \* Handover.mommie:50
 
 ------------------------------------------------------------------------------
 \* Principals and faults.
@@ -89,30 +96,30 @@ Decisive(S, n) == IF Cardinality(S \cap byz) < n THEN S \ byz ELSE S
 \* What inputs and Byzantine nodes range over.
 
 \* What a Byzantine node can say about Answer: the universe of the MODEL, and what it saw.
-LiesAnswer ==  \* Handover.mommie:36
+LiesAnswer ==  \* Handover.mommie:38
   [from : E, client : C, stamp : Ints, position : Ints] \cup {stm.rec : stm \in publishedAnswer}
 
 \* What a Byzantine node can say about Call: the universe of the MODEL, and what it saw.
-LiesCall ==  \* Handover.mommie:30
+LiesCall ==  \* Handover.mommie:32
   [client : C, stamp : Ints, since : Ints] \cup {stm.rec : stm \in publishedCall}
 
 \* What a Byzantine node can say about Loaded: the universe of the MODEL, and what it saw.
-LiesLoaded ==  \* Handover.mommie:40
+LiesLoaded ==  \* Handover.mommie:42
   [from : E, step : Ints] \cup {stm.rec : stm \in publishedLoaded}
 
 \* What a Byzantine node can say about Move: the universe of the MODEL, and what it saw.
-LiesMove == [to : E] \cup {stm.rec : stm \in publishedMove}  \* Handover.mommie:35
+LiesMove == [to : E] \cup {stm.rec : stm \in publishedMove}  \* Handover.mommie:37
 
 \* What a Byzantine node can say about State: the universe of the MODEL, and what it saw.
-LiesState ==  \* Handover.mommie:33
+LiesState ==  \* Handover.mommie:35
   [history : UpToOne(LiesCall), sessions : PartialMaps(C, Ints \X Ints), horizon : Ints]
 
 \* What a Byzantine node can say about Pinned: the universe of the MODEL, and what it saw.
-LiesPinned ==  \* Handover.mommie:38
+LiesPinned ==  \* Handover.mommie:40
   [from : E, to : E, step : Ints, state : LiesState] \cup {stm.rec : stm \in publishedPinned}
 
 \* What a Byzantine node can say about Sealed: the universe of the MODEL, and what it saw.
-LiesSealed ==  \* Handover.mommie:42
+LiesSealed ==  \* Handover.mommie:44
   [from : E, to : E, step : Ints] \cup {stm.rec : stm \in publishedSealed}
 
 ------------------------------------------------------------------------------
@@ -155,7 +162,7 @@ SentSealed(n, i2) ==
   ELSE {stm.rec : stm \in {stm \in publishedSealed : stm.by = i2 /\ n \in stm.to}}
 
 \* The Pinned records that this pattern has to try; a Byzantine node's are built field by field.
-Candidates1_Pinned(by, self) ==  \* Handover.mommie:140
+Candidates1_Pinned(by, self) ==  \* Handover.mommie:143
   IF by \notin byz
   THEN SentPinned(self, by)
   ELSE LET each_x_from == {parent[self]} \cap E
@@ -191,6 +198,7 @@ Init ==
   /\ since = [self \in C \ byz |-> 0]
   /\ accepted = [self \in C \ byz |-> {}]
   /\ calls_submit = [self \in C \ byz |-> 0]
+  /\ calls_giveUp = [self \in C \ byz |-> 0]
   /\ fired_Accept = [self \in C \ byz |-> {}]
   /\ fired_Follow = [self \in C \ byz |-> {}]
   /\ publishedCall = {}
@@ -204,7 +212,7 @@ Init ==
 \* NODE Operator
 
 \* This is the operator's only step, so its crash strands nothing.
-Ask(self) ==  \* Handover.mommie:53
+Ask(self) ==  \* Handover.mommie:56
   /\ self \notin byz
   /\ calls_move[self] < AtMost_move
   /\ \E to \in E :
@@ -214,16 +222,16 @@ Ask(self) ==  \* Handover.mommie:53
                            \cup {[by |-> self, to |-> {parent[to]}, aud |-> {}, rec |-> [to |-> to]]}
        /\ UNCHANGED <<byz, phase, state, loaded, next, step, started_Epoch, fired_Execute,
                       fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, epoch,
-                      issued, completed, since, accepted, calls_submit, fired_Accept, fired_Follow,
-                      publishedCall, publishedAnswer, publishedPinned, publishedLoaded,
-                      publishedSealed>>
+                      issued, completed, since, accepted, calls_submit, calls_giveUp, fired_Accept,
+                      fired_Follow, publishedCall, publishedAnswer, publishedPinned,
+                      publishedLoaded, publishedSealed>>
 
 ------------------------------------------------------------------------------
 \* NODE Epoch
 
-isKnown(self, c) == c \in DOMAIN state[self].sessions  \* Handover.mommie:68
+isKnown(self, c) == c \in DOMAIN state[self].sessions  \* Handover.mommie:71
 
-StartEpoch(self) ==  \* Handover.mommie:59
+StartEpoch(self) ==  \* Handover.mommie:62
   /\ self \notin byz
   /\ ~started_Epoch[self]
   /\ LET taken == self # first
@@ -237,11 +245,11 @@ StartEpoch(self) ==  \* Handover.mommie:59
                                 ELSE publishedLoaded)
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, fired_Execute,
                         fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, epoch,
-                        issued, completed, since, accepted, calls_submit, fired_Accept,
-                        fired_Follow, publishedCall, publishedMove, publishedAnswer,
+                        issued, completed, since, accepted, calls_submit, calls_giveUp,
+                        fired_Accept, fired_Follow, publishedCall, publishedMove, publishedAnswer,
                         publishedPinned, publishedSealed>>
 
-Execute(self) ==  \* Handover.mommie:79
+Execute(self) ==  \* Handover.mommie:82
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Serving"
@@ -276,10 +284,10 @@ Execute(self) ==  \* Handover.mommie:79
                 /\ UNCHANGED <<byz, calls_move, phase, loaded, next, step, started_Epoch,
                                fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw,
                                epoch, issued, completed, since, accepted, calls_submit,
-                               fired_Accept, fired_Follow, publishedCall, publishedMove,
-                               publishedPinned, publishedLoaded, publishedSealed>>
+                               calls_giveUp, fired_Accept, fired_Follow, publishedCall,
+                               publishedMove, publishedPinned, publishedLoaded, publishedSealed>>
 
-Evict(self) ==  \* Handover.mommie:96
+Evict(self) ==  \* Handover.mommie:99
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Serving"
@@ -295,11 +303,11 @@ Evict(self) ==  \* Handover.mommie:96
                                             horizon |-> Max({@.horizon, lastUse[2] + 1})]]
        /\ UNCHANGED <<byz, calls_move, phase, loaded, next, step, started_Epoch, fired_Execute,
                       fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, epoch, issued, completed,
-                      since, accepted, calls_submit, fired_Accept, fired_Follow, publishedCall,
-                      publishedMove, publishedAnswer, publishedPinned, publishedLoaded,
-                      publishedSealed>>
+                      since, accepted, calls_submit, calls_giveUp, fired_Accept, fired_Follow,
+                      publishedCall, publishedMove, publishedAnswer, publishedPinned,
+                      publishedLoaded, publishedSealed>>
 
-Propose(self) ==  \* Handover.mommie:107
+Propose(self) ==  \* Handover.mommie:110
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Serving"
@@ -312,24 +320,24 @@ Propose(self) ==  \* Handover.mommie:107
          /\ step' = [step EXCEPT ![self] = 0]
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, started_Epoch, fired_Execute,
                         fired_Evict, fired_Copy, fired_Freeze, fired_Thaw, epoch, issued, completed,
-                        since, accepted, calls_submit, fired_Accept, fired_Follow, publishedCall,
-                        publishedMove, publishedAnswer, publishedPinned, publishedLoaded,
-                        publishedSealed>>
+                        since, accepted, calls_submit, calls_giveUp, fired_Accept, fired_Follow,
+                        publishedCall, publishedMove, publishedAnswer, publishedPinned,
+                        publishedLoaded, publishedSealed>>
 
 \* Each round of the copy ends in another, or in the freeze. The library decides by how much has changed.
-Copy(self) ==  \* Handover.mommie:116
+Copy(self) ==  \* Handover.mommie:119
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Serving"
   /\ next[self] # self
   /\ members[next[self]] = members[next[self]]
-  /\ witnesses(next[self]) = witnesses(next[self])
-  /\ IsPositive(witnesses(next[self])) = TRUE
+  /\ loaders(next[self]) = loaders(next[self])
+  /\ IsPositive(loaders(next[self])) = TRUE
   /\ \E x \in UNION {SentLoaded(self, by)
-                       : by \in Decisive(members[next[self]], witnesses(next[self]))} :
+                       : by \in Decisive(members[next[self]], loaders(next[self]))} :
        /\ x.from = next[self]
        /\ Cardinality({by \in members[next[self]] : x \in SentLoaded(self, by)})
-          >= witnesses(next[self])
+          >= loaders(next[self])
        /\ <<x>> \notin fired_Copy[self]
        /\ x.step = step[self]
        /\ step[self] + 1 < maxSteps
@@ -346,23 +354,23 @@ Copy(self) ==  \* Handover.mommie:116
                                                     state |-> state[self]]]}
               /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, started_Epoch,
                              fired_Execute, fired_Evict, fired_Propose, fired_Freeze, fired_Thaw,
-                             epoch, issued, completed, since, accepted, calls_submit, fired_Accept,
-                             fired_Follow, publishedCall, publishedMove, publishedAnswer,
-                             publishedLoaded, publishedSealed>>
+                             epoch, issued, completed, since, accepted, calls_submit, calls_giveUp,
+                             fired_Accept, fired_Follow, publishedCall, publishedMove,
+                             publishedAnswer, publishedLoaded, publishedSealed>>
 
-Freeze(self) ==  \* Handover.mommie:121
+Freeze(self) ==  \* Handover.mommie:124
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Serving"
   /\ next[self] # self
   /\ members[next[self]] = members[next[self]]
-  /\ witnesses(next[self]) = witnesses(next[self])
-  /\ IsPositive(witnesses(next[self])) = TRUE
+  /\ loaders(next[self]) = loaders(next[self])
+  /\ IsPositive(loaders(next[self])) = TRUE
   /\ \E x \in UNION {SentLoaded(self, by)
-                       : by \in Decisive(members[next[self]], witnesses(next[self]))} :
+                       : by \in Decisive(members[next[self]], loaders(next[self]))} :
        /\ x.from = next[self]
        /\ Cardinality({by \in members[next[self]] : x \in SentLoaded(self, by)})
-          >= witnesses(next[self])
+          >= loaders(next[self])
        /\ <<x>> \notin fired_Freeze[self]
        /\ x.step = step[self]
        /\ step[self] < maxSteps
@@ -380,12 +388,12 @@ Freeze(self) ==  \* Handover.mommie:121
                                                     state |-> state[self]]]}
               /\ UNCHANGED <<byz, calls_move, state, loaded, next, started_Epoch, fired_Execute,
                              fired_Evict, fired_Propose, fired_Copy, fired_Thaw, epoch, issued,
-                             completed, since, accepted, calls_submit, fired_Accept, fired_Follow,
-                             publishedCall, publishedMove, publishedAnswer, publishedLoaded,
-                             publishedSealed>>
+                             completed, since, accepted, calls_submit, calls_giveUp, fired_Accept,
+                             fired_Follow, publishedCall, publishedMove, publishedAnswer,
+                             publishedLoaded, publishedSealed>>
 
 \* Thaw and Seal are ordered in one log, so a freeze ends in exactly one of them.
-Thaw(self) ==  \* Handover.mommie:130
+Thaw(self) ==  \* Handover.mommie:133
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Paused"
@@ -408,11 +416,11 @@ Thaw(self) ==  \* Handover.mommie:130
                                      ELSE publishedPinned)
               /\ UNCHANGED <<byz, calls_move, state, loaded, next, started_Epoch, fired_Execute,
                              fired_Evict, fired_Propose, fired_Copy, fired_Freeze, epoch, issued,
-                             completed, since, accepted, calls_submit, fired_Accept, fired_Follow,
-                             publishedCall, publishedMove, publishedAnswer, publishedLoaded,
-                             publishedSealed>>
+                             completed, since, accepted, calls_submit, calls_giveUp, fired_Accept,
+                             fired_Follow, publishedCall, publishedMove, publishedAnswer,
+                             publishedLoaded, publishedSealed>>
 
-Load(self) ==  \* Handover.mommie:139
+Load(self) ==  \* Handover.mommie:142
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Staging"
@@ -436,22 +444,22 @@ Load(self) ==  \* Handover.mommie:139
                                            rec |-> [from |-> self, step |-> loaded1]]}
               /\ UNCHANGED <<byz, calls_move, phase, next, step, started_Epoch, fired_Execute,
                              fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw,
-                             epoch, issued, completed, since, accepted, calls_submit, fired_Accept,
-                             fired_Follow, publishedCall, publishedMove, publishedAnswer,
-                             publishedPinned, publishedSealed>>
+                             epoch, issued, completed, since, accepted, calls_submit, calls_giveUp,
+                             fired_Accept, fired_Follow, publishedCall, publishedMove,
+                             publishedAnswer, publishedPinned, publishedSealed>>
 
-Seal(self) ==  \* Handover.mommie:148
+Seal(self) ==  \* Handover.mommie:151
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Paused"
   /\ members[next[self]] = members[next[self]]
-  /\ witnesses(next[self]) = witnesses(next[self])
-  /\ IsPositive(witnesses(next[self])) = TRUE
+  /\ loaders(next[self]) = loaders(next[self])
+  /\ IsPositive(loaders(next[self])) = TRUE
   /\ (\E x \in UNION {SentLoaded(self, by)
-                        : by \in Decisive(members[next[self]], witnesses(next[self]))} :
+                        : by \in Decisive(members[next[self]], loaders(next[self]))} :
         /\ x.from = next[self]
         /\ Cardinality({by \in members[next[self]] : x \in SentLoaded(self, by)})
-           >= witnesses(next[self])
+           >= loaders(next[self])
         /\ x.step = step[self])
      = TRUE
   /\ phase' = [phase EXCEPT ![self] = "Closed"]
@@ -462,10 +470,10 @@ Seal(self) ==  \* Handover.mommie:148
                                rec |-> [from |-> self, to |-> next[self], step |-> step[self]]]}
   /\ UNCHANGED <<byz, calls_move, state, loaded, next, step, started_Epoch, fired_Execute,
                  fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, epoch, issued,
-                 completed, since, accepted, calls_submit, fired_Accept, fired_Follow,
+                 completed, since, accepted, calls_submit, calls_giveUp, fired_Accept, fired_Follow,
                  publishedCall, publishedMove, publishedAnswer, publishedPinned, publishedLoaded>>
 
-Open(self) ==  \* Handover.mommie:156
+Open(self) ==  \* Handover.mommie:159
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Staging"
@@ -483,7 +491,7 @@ Open(self) ==  \* Handover.mommie:156
   /\ phase' = [phase EXCEPT ![self] = "Serving"]
   /\ UNCHANGED <<byz, calls_move, state, loaded, next, step, started_Epoch, fired_Execute,
                  fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, epoch, issued,
-                 completed, since, accepted, calls_submit, fired_Accept, fired_Follow,
+                 completed, since, accepted, calls_submit, calls_giveUp, fired_Accept, fired_Follow,
                  publishedCall, publishedMove, publishedAnswer, publishedPinned, publishedLoaded,
                  publishedSealed>>
 
@@ -491,7 +499,7 @@ Open(self) ==  \* Handover.mommie:156
 \* NODE Replica
 \* An honest replica repeats what its epoch has ordered, however late.
 
-Reply(self) ==  \* Handover.mommie:164
+Reply(self) ==  \* Handover.mommie:169
   /\ self \notin byz
   /\ \E e \in E :
        \E x \in SentAnswer(self, e) :
@@ -506,10 +514,10 @@ Reply(self) ==  \* Handover.mommie:164
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                         fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
                         fired_Thaw, epoch, issued, completed, since, accepted, calls_submit,
-                        fired_Accept, fired_Follow, publishedCall, publishedMove, publishedPinned,
-                        publishedLoaded, publishedSealed>>
+                        calls_giveUp, fired_Accept, fired_Follow, publishedCall, publishedMove,
+                        publishedPinned, publishedLoaded, publishedSealed>>
 
-SignPinned(self) ==  \* Handover.mommie:168
+SignPinned(self) ==  \* Handover.mommie:173
   /\ self \notin byz
   /\ \E e \in E :
        \E x \in SentPinned(self, e) :
@@ -524,10 +532,10 @@ SignPinned(self) ==  \* Handover.mommie:168
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                         fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
                         fired_Thaw, epoch, issued, completed, since, accepted, calls_submit,
-                        fired_Accept, fired_Follow, publishedCall, publishedMove, publishedAnswer,
-                        publishedLoaded, publishedSealed>>
+                        calls_giveUp, fired_Accept, fired_Follow, publishedCall, publishedMove,
+                        publishedAnswer, publishedLoaded, publishedSealed>>
 
-SignLoaded(self) ==  \* Handover.mommie:172
+SignLoaded(self) ==  \* Handover.mommie:177
   /\ self \notin byz
   /\ \E e \in E :
        \E x \in SentLoaded(self, e) :
@@ -539,10 +547,10 @@ SignLoaded(self) ==  \* Handover.mommie:172
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                         fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
                         fired_Thaw, epoch, issued, completed, since, accepted, calls_submit,
-                        fired_Accept, fired_Follow, publishedCall, publishedMove, publishedAnswer,
-                        publishedPinned, publishedSealed>>
+                        calls_giveUp, fired_Accept, fired_Follow, publishedCall, publishedMove,
+                        publishedAnswer, publishedPinned, publishedSealed>>
 
-SignSealed(self) ==  \* Handover.mommie:176
+SignSealed(self) ==  \* Handover.mommie:184
   /\ self \notin byz
   /\ \E e \in E :
        \E x \in SentSealed(self, e) :
@@ -554,13 +562,13 @@ SignSealed(self) ==  \* Handover.mommie:176
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                         fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
                         fired_Thaw, epoch, issued, completed, since, accepted, calls_submit,
-                        fired_Accept, fired_Follow, publishedCall, publishedMove, publishedAnswer,
-                        publishedPinned, publishedLoaded>>
+                        calls_giveUp, fired_Accept, fired_Follow, publishedCall, publishedMove,
+                        publishedAnswer, publishedPinned, publishedLoaded>>
 
 ------------------------------------------------------------------------------
 \* NODE Client
 
-Submit(self) ==  \* Handover.mommie:189
+Submit(self) ==  \* Handover.mommie:198
   /\ self \notin byz
   /\ calls_submit[self] < AtMost_submit
   /\ completed[self] = issued[self]
@@ -576,11 +584,33 @@ Submit(self) ==  \* Handover.mommie:189
                                              since |-> since[self]]]}
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                         fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
-                        fired_Thaw, epoch, completed, since, accepted, fired_Accept, fired_Follow,
-                        publishedMove, publishedAnswer, publishedPinned, publishedLoaded,
-                        publishedSealed>>
+                        fired_Thaw, epoch, completed, since, accepted, calls_giveUp, fired_Accept,
+                        fired_Follow, publishedMove, publishedAnswer, publishedPinned,
+                        publishedLoaded, publishedSealed>>
 
-Accept(self) ==  \* Handover.mommie:197
+\* The next call of the session is a fence: once that is answered, the open one has been executed or never will be.
+Fence(self) ==  \* Handover.mommie:207
+  /\ self \notin byz
+  /\ calls_giveUp[self] < AtMost_giveUp
+  /\ isFormat4
+  /\ completed[self] < issued[self]
+  /\ LET issued1 == issued[self] + 1
+     IN  /\ calls_giveUp' = [calls_giveUp EXCEPT ![self] = @ + 1]
+         /\ issued' = [issued EXCEPT ![self] = issued1]
+         /\ publishedCall' = publishedCall
+                             \cup {[by |-> self,
+                                    to |-> {epoch[self]},
+                                    aud |-> {},
+                                    rec |-> [client |-> self,
+                                             stamp |-> issued1,
+                                             since |-> since[self]]]}
+         /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
+                        fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
+                        fired_Thaw, epoch, completed, since, accepted, calls_submit, fired_Accept,
+                        fired_Follow, publishedMove, publishedAnswer, publishedPinned,
+                        publishedLoaded, publishedSealed>>
+
+Accept(self) ==  \* Handover.mommie:215
   /\ self \notin byz
   /\ completed[self] < issued[self]
   /\ members[epoch[self]] = members[epoch[self]]
@@ -604,12 +634,12 @@ Accept(self) ==  \* Handover.mommie:197
                                                          x.position>>}]
        /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                       fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
-                      fired_Thaw, epoch, issued, calls_submit, fired_Follow, publishedCall,
-                      publishedMove, publishedAnswer, publishedPinned, publishedLoaded,
-                      publishedSealed>>
+                      fired_Thaw, epoch, issued, calls_submit, calls_giveUp, fired_Follow,
+                      publishedCall, publishedMove, publishedAnswer, publishedPinned,
+                      publishedLoaded, publishedSealed>>
 
 \* An open call is sent again, without asking whether the old epoch executed it.
-Follow(self) ==  \* Handover.mommie:207
+Follow(self) ==  \* Handover.mommie:225
   /\ self \notin byz
   /\ members[epoch[self]] = members[epoch[self]]
   /\ witnesses(epoch[self]) = witnesses(epoch[self])
@@ -636,8 +666,8 @@ Follow(self) ==  \* Handover.mommie:207
               /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                              fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
                              fired_Thaw, issued, completed, since, accepted, calls_submit,
-                             fired_Accept, publishedMove, publishedAnswer, publishedPinned,
-                             publishedLoaded, publishedSealed>>
+                             calls_giveUp, fired_Accept, publishedMove, publishedAnswer,
+                             publishedPinned, publishedLoaded, publishedSealed>>
 
 ------------------------------------------------------------------------------
 \* The system.
@@ -659,6 +689,7 @@ Next ==
   \/ \E self \in R : SignLoaded(self)
   \/ \E self \in R : SignSealed(self)
   \/ \E self \in C : Submit(self)
+  \/ \E self \in C : Fence(self)
   \/ \E self \in C : Accept(self)
   \/ \E self \in C : Follow(self)
 
@@ -668,34 +699,34 @@ Spec == Init /\ [][Next]_vars
 \* Properties.
 
 \* At most one epoch can execute calls without a further handover.
-OneWriter ==  \* Handover.mommie:216
+OneWriter ==  \* Handover.mommie:234
   Cardinality({e \in E : phase[e] \in {"Serving", "Paused"}}) <= 1
 
 \* An epoch ends only when its successor holds its last state, and the successor only extends that.
-Continuity ==  \* Handover.mommie:218
+Continuity ==  \* Handover.mommie:236
   \A e \in E :
     phase[e] = "Closed"
     => Slice(state[next[e]].history, 0, Len(state[e].history)) = state[e].history
 
 \* Every answer that a client has accepted is in the history of the epoch in charge.
-NoLoss ==  \* Handover.mommie:221
+NoLoss ==  \* Handover.mommie:239
   \A e \in E, c \in C :
     phase[e] \in {"Serving", "Paused"}
     => (\A a \in accepted[c] : Slice(state[e].history, a[2], a[2] + 1) = <<a[1]>>)
 
-ExactlyOnce ==  \* Handover.mommie:224
+ExactlyOnce ==  \* Handover.mommie:242
   \A e \in E :
     LET h == state[e].history
     IN  \A i \in 0..Len(h) - 1, j \in 0..Len(h) - 1 : h[i + 1] = h[j + 1] => i = j
 
 \* Nothing is in a history that its client did not ask for.
-Validity ==  \* Handover.mommie:227
+Validity ==  \* Handover.mommie:245
   \A e \in E :
     LET h == state[e].history
     IN  \A i \in 0..Len(h) - 1 : h[i + 1].stamp \in 1..issued[h[i + 1].client]
 
 \* A client moves only to the successor that was chosen.
-OnChain ==  \* Handover.mommie:230
+OnChain ==  \* Handover.mommie:248
   \A c \in C :
     epoch[c] # first => (phase[parent[epoch[c]]] = "Closed" /\ next[parent[epoch[c]]] = epoch[c])
 

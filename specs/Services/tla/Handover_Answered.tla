@@ -15,8 +15,10 @@ CONSTANTS
   first,               \* CONST Epoch, Handover.mommie:18
   maxSteps,            \* CONST Int, Handover.mommie:20
   expires,             \* CONST Bool, Handover.mommie:22
+  isFormat4,           \* CONST Bool, Handover.mommie:24
   Placements,          \* the sets of Byzantine principals that are tried
   CrashPlacements(_),  \* the sets of principals that may crash that are tried
+  AtMost_giveUp,       \* how often each Client.giveUp may be called
   AtMost_submit,       \* how often each Client.submit may be called
   AtMost_move,         \* how often each Operator.move may be called
   Ints,                \* the integers of inputs and Byzantine nodes
@@ -25,11 +27,11 @@ CONSTANTS
 VARIABLES
   byz,                  \* the Byzantine principals
   calls_move,           \* how often move was called
-  phase,                \* VAR Phase, Handover.mommie:60
-  state,                \* VAR State, Handover.mommie:61
-  loaded,               \* VAR Int, Handover.mommie:63
-  next,                 \* VAR Epoch, Handover.mommie:65
-  step,                 \* VAR Int, Handover.mommie:66
+  phase,                \* VAR Phase, Handover.mommie:63
+  state,                \* VAR State, Handover.mommie:64
+  loaded,               \* VAR Int, Handover.mommie:66
+  next,                 \* VAR Epoch, Handover.mommie:68
+  step,                 \* VAR Int, Handover.mommie:69
   started_Epoch,        \* whether INIT of Epoch has run
   fired_Execute,        \* the instances of Execute that have fired
   fired_Evict,          \* the instances of Evict that have fired
@@ -42,6 +44,7 @@ VARIABLES
   knownPinned_Epoch,    \* the Pinned statements that each Epoch holds
   knownLoaded_Epoch,    \* the Loaded statements that each Epoch holds
   knownSealed_Epoch,    \* the Sealed statements that each Epoch holds
+  holds,                \* GHOST VAR SET<(Epoch, Int)>, Handover.mommie:167
   fired_Reply,          \* the instances of Reply that have fired
   fired_SignPinned,     \* the instances of SignPinned that have fired
   fired_SignLoaded,     \* the instances of SignLoaded that have fired
@@ -50,12 +53,13 @@ VARIABLES
   knownPinned_Replica,  \* the Pinned statements that each Replica holds
   knownLoaded_Replica,  \* the Loaded statements that each Replica holds
   knownSealed_Replica,  \* the Sealed statements that each Replica holds
-  epoch,                \* VAR Epoch, Handover.mommie:182
-  issued,               \* VAR Int, Handover.mommie:183
-  completed,            \* VAR Int, Handover.mommie:184
-  since,                \* VAR Int, Handover.mommie:185
-  accepted,             \* GHOST VAR SET<(Call, Int)>, Handover.mommie:186
+  epoch,                \* VAR Epoch, Handover.mommie:190
+  issued,               \* VAR Int, Handover.mommie:191
+  completed,            \* VAR Int, Handover.mommie:192
+  since,                \* VAR Int, Handover.mommie:193
+  accepted,             \* GHOST VAR SET<(Call, Int)>, Handover.mommie:194
   calls_submit,         \* how often submit was called
+  calls_giveUp,         \* how often giveUp was called
   fired_Accept,         \* the instances of Accept that have fired
   fired_Follow,         \* the instances of Follow that have fired
   knownAnswer_Client,   \* the Answer statements that each Client holds
@@ -72,11 +76,12 @@ VARIABLES
 vars ==
   <<byz, calls_move, phase, state, loaded, next, step, started_Epoch, fired_Execute, fired_Evict,
     fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, knownCall, knownMove, knownPinned_Epoch,
-    knownLoaded_Epoch, knownSealed_Epoch, fired_Reply, fired_SignPinned, fired_SignLoaded,
+    knownLoaded_Epoch, knownSealed_Epoch, holds, fired_Reply, fired_SignPinned, fired_SignLoaded,
     fired_SignSealed, knownAnswer_Replica, knownPinned_Replica, knownLoaded_Replica,
-    knownSealed_Replica, epoch, issued, completed, since, accepted, calls_submit, fired_Accept,
-    fired_Follow, knownAnswer_Client, knownSealed_Client, publishedCall, publishedMove,
-    publishedAnswer, publishedPinned, publishedLoaded, publishedSealed, mayCrash, crashed>>
+    knownSealed_Replica, epoch, issued, completed, since, accepted, calls_submit, calls_giveUp,
+    fired_Accept, fired_Follow, knownAnswer_Client, knownSealed_Client, publishedCall,
+    publishedMove, publishedAnswer, publishedPinned, publishedLoaded, publishedSealed, mayCrash,
+    crashed>>
 
 ------------------------------------------------------------------------------
 \* Values.
@@ -104,7 +109,9 @@ Product(f) ==
              IN  {(k :> v) @@ g : v \in f[k], g \in each[rest \ {k}]}
   IN  each[DOMAIN f]
 
-witnesses(e) == maxByzantine[e] + 1  \* Handover.mommie:47
+witnesses(e) == maxByzantine[e] + 1  \* Handover.mommie:49
+
+loaders(e) == IF isFormat4 THEN Cardinality(members[e]) ELSE witnesses(e)  \* Handover.mommie:50
 
 ------------------------------------------------------------------------------
 \* Principals and faults.
@@ -122,30 +129,30 @@ Decisive(S, n) == IF Cardinality(S \cap byz) < n THEN S \ byz ELSE S
 \* What inputs and Byzantine nodes range over.
 
 \* What a Byzantine node can say about Answer: the universe of the MODEL, and what it saw.
-LiesAnswer ==  \* Handover.mommie:36
+LiesAnswer ==  \* Handover.mommie:38
   [from : E, client : C, stamp : Ints, position : Ints] \cup {stm.rec : stm \in publishedAnswer}
 
 \* What a Byzantine node can say about Call: the universe of the MODEL, and what it saw.
-LiesCall ==  \* Handover.mommie:30
+LiesCall ==  \* Handover.mommie:32
   [client : C, stamp : Ints, since : Ints] \cup {stm.rec : stm \in publishedCall}
 
 \* What a Byzantine node can say about Loaded: the universe of the MODEL, and what it saw.
-LiesLoaded ==  \* Handover.mommie:40
+LiesLoaded ==  \* Handover.mommie:42
   [from : E, step : Ints] \cup {stm.rec : stm \in publishedLoaded}
 
 \* What a Byzantine node can say about Move: the universe of the MODEL, and what it saw.
-LiesMove == [to : E] \cup {stm.rec : stm \in publishedMove}  \* Handover.mommie:35
+LiesMove == [to : E] \cup {stm.rec : stm \in publishedMove}  \* Handover.mommie:37
 
 \* What a Byzantine node can say about State: the universe of the MODEL, and what it saw.
-LiesState ==  \* Handover.mommie:33
+LiesState ==  \* Handover.mommie:35
   [history : UpToOne(LiesCall), sessions : PartialMaps(C, Ints \X Ints), horizon : Ints]
 
 \* What a Byzantine node can say about Pinned: the universe of the MODEL, and what it saw.
-LiesPinned ==  \* Handover.mommie:38
+LiesPinned ==  \* Handover.mommie:40
   [from : E, to : E, step : Ints, state : LiesState] \cup {stm.rec : stm \in publishedPinned}
 
 \* What a Byzantine node can say about Sealed: the universe of the MODEL, and what it saw.
-LiesSealed ==  \* Handover.mommie:42
+LiesSealed ==  \* Handover.mommie:44
   [from : E, to : E, step : Ints] \cup {stm.rec : stm \in publishedSealed}
 
 ------------------------------------------------------------------------------
@@ -380,7 +387,7 @@ UsesSealed(n, i, mine, B2, x2) ==
                        /\ Covers(stm.aud, B2)}}
 
 \* The Pinned records that this pattern has to try; a Byzantine node's are built field by field.
-Candidates1_Pinned(by, self) ==  \* Handover.mommie:140
+Candidates1_Pinned(by, self) ==  \* Handover.mommie:143
   IF by \notin byz
   THEN SentPinned(self, by)
   ELSE LET each_x_from == {parent[self]} \cap E
@@ -415,6 +422,7 @@ Init ==
   /\ knownPinned_Epoch = [self \in E \ byz |-> {}]
   /\ knownLoaded_Epoch = [self \in E \ byz |-> {}]
   /\ knownSealed_Epoch = [self \in E \ byz |-> {}]
+  /\ holds = [self \in R \ byz |-> {}]
   /\ fired_Reply = [self \in R \ byz |-> {}]
   /\ fired_SignPinned = [self \in R \ byz |-> {}]
   /\ fired_SignLoaded = [self \in R \ byz |-> {}]
@@ -429,6 +437,7 @@ Init ==
   /\ since = [self \in C \ byz |-> 0]
   /\ accepted = [self \in C \ byz |-> {}]
   /\ calls_submit = [self \in C \ byz |-> 0]
+  /\ calls_giveUp = [self \in C \ byz |-> 0]
   /\ fired_Accept = [self \in C \ byz |-> {}]
   /\ fired_Follow = [self \in C \ byz |-> {}]
   /\ knownAnswer_Client = [self \in C \ byz |-> {}]
@@ -446,7 +455,7 @@ Init ==
 \* NODE Operator
 
 \* This is the operator's only step, so its crash strands nothing.
-Ask(self) ==  \* Handover.mommie:53
+Ask(self) ==  \* Handover.mommie:56
   /\ self \notin byz
   /\ self \notin crashed
   /\ calls_move[self] < AtMost_move
@@ -457,20 +466,20 @@ Ask(self) ==  \* Handover.mommie:53
                            \cup {[by |-> self, to |-> {parent[to]}, aud |-> {}, rec |-> [to |-> to]]}
        /\ UNCHANGED <<byz, phase, state, loaded, next, step, started_Epoch, fired_Execute,
                       fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, knownCall,
-                      knownMove, knownPinned_Epoch, knownLoaded_Epoch, knownSealed_Epoch,
+                      knownMove, knownPinned_Epoch, knownLoaded_Epoch, knownSealed_Epoch, holds,
                       fired_Reply, fired_SignPinned, fired_SignLoaded, fired_SignSealed,
                       knownAnswer_Replica, knownPinned_Replica, knownLoaded_Replica,
                       knownSealed_Replica, epoch, issued, completed, since, accepted, calls_submit,
-                      fired_Accept, fired_Follow, knownAnswer_Client, knownSealed_Client,
-                      publishedCall, publishedAnswer, publishedPinned, publishedLoaded,
-                      publishedSealed, mayCrash, crashed>>
+                      calls_giveUp, fired_Accept, fired_Follow, knownAnswer_Client,
+                      knownSealed_Client, publishedCall, publishedAnswer, publishedPinned,
+                      publishedLoaded, publishedSealed, mayCrash, crashed>>
 
 ------------------------------------------------------------------------------
 \* NODE Epoch
 
-isKnown(self, c) == c \in DOMAIN state[self].sessions  \* Handover.mommie:68
+isKnown(self, c) == c \in DOMAIN state[self].sessions  \* Handover.mommie:71
 
-StartEpoch(self) ==  \* Handover.mommie:59
+StartEpoch(self) ==  \* Handover.mommie:62
   /\ self \notin byz
   /\ self \notin crashed
   /\ ~started_Epoch[self]
@@ -485,15 +494,15 @@ StartEpoch(self) ==  \* Handover.mommie:59
                                 ELSE publishedLoaded)
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, fired_Execute,
                         fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, knownCall,
-                        knownMove, knownPinned_Epoch, knownLoaded_Epoch, knownSealed_Epoch,
+                        knownMove, knownPinned_Epoch, knownLoaded_Epoch, knownSealed_Epoch, holds,
                         fired_Reply, fired_SignPinned, fired_SignLoaded, fired_SignSealed,
                         knownAnswer_Replica, knownPinned_Replica, knownLoaded_Replica,
                         knownSealed_Replica, epoch, issued, completed, since, accepted,
-                        calls_submit, fired_Accept, fired_Follow, knownAnswer_Client,
+                        calls_submit, calls_giveUp, fired_Accept, fired_Follow, knownAnswer_Client,
                         knownSealed_Client, publishedCall, publishedMove, publishedAnswer,
                         publishedPinned, publishedSealed, mayCrash, crashed>>
 
-Execute(self) ==  \* Handover.mommie:79
+Execute(self) ==  \* Handover.mommie:82
   /\ self \notin byz
   /\ self \notin crashed
   /\ started_Epoch[self]
@@ -532,16 +541,17 @@ Execute(self) ==  \* Handover.mommie:79
                             /\ UNCHANGED <<byz, calls_move, phase, loaded, next, step,
                                            started_Epoch, fired_Evict, fired_Propose, fired_Copy,
                                            fired_Freeze, fired_Thaw, knownMove, knownPinned_Epoch,
-                                           knownLoaded_Epoch, knownSealed_Epoch, fired_Reply,
+                                           knownLoaded_Epoch, knownSealed_Epoch, holds, fired_Reply,
                                            fired_SignPinned, fired_SignLoaded, fired_SignSealed,
                                            knownAnswer_Replica, knownPinned_Replica,
                                            knownLoaded_Replica, knownSealed_Replica, epoch, issued,
-                                           completed, since, accepted, calls_submit, fired_Accept,
-                                           fired_Follow, knownAnswer_Client, knownSealed_Client,
-                                           publishedCall, publishedMove, publishedPinned,
-                                           publishedLoaded, publishedSealed, mayCrash, crashed>>
+                                           completed, since, accepted, calls_submit, calls_giveUp,
+                                           fired_Accept, fired_Follow, knownAnswer_Client,
+                                           knownSealed_Client, publishedCall, publishedMove,
+                                           publishedPinned, publishedLoaded, publishedSealed,
+                                           mayCrash, crashed>>
 
-Evict(self) ==  \* Handover.mommie:96
+Evict(self) ==  \* Handover.mommie:99
   /\ self \notin byz
   /\ self \notin crashed
   /\ started_Epoch[self]
@@ -558,15 +568,15 @@ Evict(self) ==  \* Handover.mommie:96
                                             horizon |-> Max({@.horizon, lastUse[2] + 1})]]
        /\ UNCHANGED <<byz, calls_move, phase, loaded, next, step, started_Epoch, fired_Execute,
                       fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, knownCall, knownMove,
-                      knownPinned_Epoch, knownLoaded_Epoch, knownSealed_Epoch, fired_Reply,
+                      knownPinned_Epoch, knownLoaded_Epoch, knownSealed_Epoch, holds, fired_Reply,
                       fired_SignPinned, fired_SignLoaded, fired_SignSealed, knownAnswer_Replica,
                       knownPinned_Replica, knownLoaded_Replica, knownSealed_Replica, epoch, issued,
-                      completed, since, accepted, calls_submit, fired_Accept, fired_Follow,
-                      knownAnswer_Client, knownSealed_Client, publishedCall, publishedMove,
-                      publishedAnswer, publishedPinned, publishedLoaded, publishedSealed, mayCrash,
-                      crashed>>
+                      completed, since, accepted, calls_submit, calls_giveUp, fired_Accept,
+                      fired_Follow, knownAnswer_Client, knownSealed_Client, publishedCall,
+                      publishedMove, publishedAnswer, publishedPinned, publishedLoaded,
+                      publishedSealed, mayCrash, crashed>>
 
-Propose(self) ==  \* Handover.mommie:107
+Propose(self) ==  \* Handover.mommie:110
   /\ self \notin byz
   /\ self \notin crashed
   /\ started_Epoch[self]
@@ -584,29 +594,29 @@ Propose(self) ==  \* Handover.mommie:107
                   /\ UNCHANGED <<byz, calls_move, phase, state, loaded, started_Epoch,
                                  fired_Execute, fired_Evict, fired_Copy, fired_Freeze, fired_Thaw,
                                  knownCall, knownPinned_Epoch, knownLoaded_Epoch, knownSealed_Epoch,
-                                 fired_Reply, fired_SignPinned, fired_SignLoaded, fired_SignSealed,
-                                 knownAnswer_Replica, knownPinned_Replica, knownLoaded_Replica,
-                                 knownSealed_Replica, epoch, issued, completed, since, accepted,
-                                 calls_submit, fired_Accept, fired_Follow, knownAnswer_Client,
-                                 knownSealed_Client, publishedCall, publishedMove, publishedAnswer,
-                                 publishedPinned, publishedLoaded, publishedSealed, mayCrash,
-                                 crashed>>
+                                 holds, fired_Reply, fired_SignPinned, fired_SignLoaded,
+                                 fired_SignSealed, knownAnswer_Replica, knownPinned_Replica,
+                                 knownLoaded_Replica, knownSealed_Replica, epoch, issued, completed,
+                                 since, accepted, calls_submit, calls_giveUp, fired_Accept,
+                                 fired_Follow, knownAnswer_Client, knownSealed_Client,
+                                 publishedCall, publishedMove, publishedAnswer, publishedPinned,
+                                 publishedLoaded, publishedSealed, mayCrash, crashed>>
 
 \* Each round of the copy ends in another, or in the freeze. The library decides by how much has changed.
-Copy(self) ==  \* Handover.mommie:116
+Copy(self) ==  \* Handover.mommie:119
   /\ self \notin byz
   /\ self \notin crashed
   /\ started_Epoch[self]
   /\ phase[self] = "Serving"
   /\ next[self] # self
   /\ members[next[self]] = members[next[self]]
-  /\ witnesses(next[self]) = witnesses(next[self])
-  /\ IsPositive(witnesses(next[self])) = TRUE
+  /\ loaders(next[self]) = loaders(next[self])
+  /\ IsPositive(loaders(next[self])) = TRUE
   /\ \E x \in UNION {SentLoaded(self, by)
-                       : by \in Decisive(members[next[self]], witnesses(next[self]))} :
+                       : by \in Decisive(members[next[self]], loaders(next[self]))} :
        /\ x.from = next[self]
        /\ \E quorum \in {some \in SUBSET {by \in members[next[self]] : x \in SentLoaded(self, by)} :
-                           Cardinality(some) = witnesses(next[self])} :
+                           Cardinality(some) = loaders(next[self])} :
             \E used \in Product([by \in quorum |-> UsesLoaded(self, by, TRUE, {}, x)]) :
               /\ <<x>> \notin fired_Copy[self]
               /\ LET heldLoaded ==
@@ -628,29 +638,30 @@ Copy(self) ==  \* Handover.mommie:116
                             /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next,
                                            started_Epoch, fired_Execute, fired_Evict, fired_Propose,
                                            fired_Freeze, fired_Thaw, knownCall, knownMove,
-                                           knownPinned_Epoch, knownSealed_Epoch, fired_Reply,
+                                           knownPinned_Epoch, knownSealed_Epoch, holds, fired_Reply,
                                            fired_SignPinned, fired_SignLoaded, fired_SignSealed,
                                            knownAnswer_Replica, knownPinned_Replica,
                                            knownLoaded_Replica, knownSealed_Replica, epoch, issued,
-                                           completed, since, accepted, calls_submit, fired_Accept,
-                                           fired_Follow, knownAnswer_Client, knownSealed_Client,
-                                           publishedCall, publishedMove, publishedAnswer,
-                                           publishedLoaded, publishedSealed, mayCrash, crashed>>
+                                           completed, since, accepted, calls_submit, calls_giveUp,
+                                           fired_Accept, fired_Follow, knownAnswer_Client,
+                                           knownSealed_Client, publishedCall, publishedMove,
+                                           publishedAnswer, publishedLoaded, publishedSealed,
+                                           mayCrash, crashed>>
 
-Freeze(self) ==  \* Handover.mommie:121
+Freeze(self) ==  \* Handover.mommie:124
   /\ self \notin byz
   /\ self \notin crashed
   /\ started_Epoch[self]
   /\ phase[self] = "Serving"
   /\ next[self] # self
   /\ members[next[self]] = members[next[self]]
-  /\ witnesses(next[self]) = witnesses(next[self])
-  /\ IsPositive(witnesses(next[self])) = TRUE
+  /\ loaders(next[self]) = loaders(next[self])
+  /\ IsPositive(loaders(next[self])) = TRUE
   /\ \E x \in UNION {SentLoaded(self, by)
-                       : by \in Decisive(members[next[self]], witnesses(next[self]))} :
+                       : by \in Decisive(members[next[self]], loaders(next[self]))} :
        /\ x.from = next[self]
        /\ \E quorum \in {some \in SUBSET {by \in members[next[self]] : x \in SentLoaded(self, by)} :
-                           Cardinality(some) = witnesses(next[self])} :
+                           Cardinality(some) = loaders(next[self])} :
             \E used \in Product([by \in quorum |-> UsesLoaded(self, by, TRUE, {}, x)]) :
               /\ <<x>> \notin fired_Freeze[self]
               /\ LET heldLoaded ==
@@ -673,17 +684,17 @@ Freeze(self) ==  \* Handover.mommie:121
                             /\ UNCHANGED <<byz, calls_move, state, loaded, next, started_Epoch,
                                            fired_Execute, fired_Evict, fired_Propose, fired_Copy,
                                            fired_Thaw, knownCall, knownMove, knownPinned_Epoch,
-                                           knownSealed_Epoch, fired_Reply, fired_SignPinned,
+                                           knownSealed_Epoch, holds, fired_Reply, fired_SignPinned,
                                            fired_SignLoaded, fired_SignSealed, knownAnswer_Replica,
                                            knownPinned_Replica, knownLoaded_Replica,
                                            knownSealed_Replica, epoch, issued, completed, since,
-                                           accepted, calls_submit, fired_Accept, fired_Follow,
-                                           knownAnswer_Client, knownSealed_Client, publishedCall,
-                                           publishedMove, publishedAnswer, publishedLoaded,
-                                           publishedSealed, mayCrash, crashed>>
+                                           accepted, calls_submit, calls_giveUp, fired_Accept,
+                                           fired_Follow, knownAnswer_Client, knownSealed_Client,
+                                           publishedCall, publishedMove, publishedAnswer,
+                                           publishedLoaded, publishedSealed, mayCrash, crashed>>
 
 \* Thaw and Seal are ordered in one log, so a freeze ends in exactly one of them.
-Thaw(self) ==  \* Handover.mommie:130
+Thaw(self) ==  \* Handover.mommie:133
   /\ self \notin byz
   /\ self \notin crashed
   /\ started_Epoch[self]
@@ -708,14 +719,15 @@ Thaw(self) ==  \* Handover.mommie:130
               /\ UNCHANGED <<byz, calls_move, state, loaded, next, started_Epoch, fired_Execute,
                              fired_Evict, fired_Propose, fired_Copy, fired_Freeze, knownCall,
                              knownMove, knownPinned_Epoch, knownLoaded_Epoch, knownSealed_Epoch,
-                             fired_Reply, fired_SignPinned, fired_SignLoaded, fired_SignSealed,
-                             knownAnswer_Replica, knownPinned_Replica, knownLoaded_Replica,
-                             knownSealed_Replica, epoch, issued, completed, since, accepted,
-                             calls_submit, fired_Accept, fired_Follow, knownAnswer_Client,
-                             knownSealed_Client, publishedCall, publishedMove, publishedAnswer,
-                             publishedLoaded, publishedSealed, mayCrash, crashed>>
+                             holds, fired_Reply, fired_SignPinned, fired_SignLoaded,
+                             fired_SignSealed, knownAnswer_Replica, knownPinned_Replica,
+                             knownLoaded_Replica, knownSealed_Replica, epoch, issued, completed,
+                             since, accepted, calls_submit, calls_giveUp, fired_Accept,
+                             fired_Follow, knownAnswer_Client, knownSealed_Client, publishedCall,
+                             publishedMove, publishedAnswer, publishedLoaded, publishedSealed,
+                             mayCrash, crashed>>
 
-Load(self) ==  \* Handover.mommie:139
+Load(self) ==  \* Handover.mommie:142
   /\ self \notin byz
   /\ self \notin crashed
   /\ started_Epoch[self]
@@ -745,28 +757,29 @@ Load(self) ==  \* Handover.mommie:139
                          /\ UNCHANGED <<byz, calls_move, phase, next, step, started_Epoch,
                                         fired_Execute, fired_Evict, fired_Propose, fired_Copy,
                                         fired_Freeze, fired_Thaw, knownCall, knownMove,
-                                        knownLoaded_Epoch, knownSealed_Epoch, fired_Reply,
+                                        knownLoaded_Epoch, knownSealed_Epoch, holds, fired_Reply,
                                         fired_SignPinned, fired_SignLoaded, fired_SignSealed,
                                         knownAnswer_Replica, knownPinned_Replica,
                                         knownLoaded_Replica, knownSealed_Replica, epoch, issued,
-                                        completed, since, accepted, calls_submit, fired_Accept,
-                                        fired_Follow, knownAnswer_Client, knownSealed_Client,
-                                        publishedCall, publishedMove, publishedAnswer,
-                                        publishedPinned, publishedSealed, mayCrash, crashed>>
+                                        completed, since, accepted, calls_submit, calls_giveUp,
+                                        fired_Accept, fired_Follow, knownAnswer_Client,
+                                        knownSealed_Client, publishedCall, publishedMove,
+                                        publishedAnswer, publishedPinned, publishedSealed, mayCrash,
+                                        crashed>>
 
-Seal(self) ==  \* Handover.mommie:148
+Seal(self) ==  \* Handover.mommie:151
   /\ self \notin byz
   /\ self \notin crashed
   /\ started_Epoch[self]
   /\ phase[self] = "Paused"
   /\ members[next[self]] = members[next[self]]
-  /\ witnesses(next[self]) = witnesses(next[self])
-  /\ IsPositive(witnesses(next[self])) = TRUE
+  /\ loaders(next[self]) = loaders(next[self])
+  /\ IsPositive(loaders(next[self])) = TRUE
   /\ \E x \in UNION {SentLoaded(self, by)
-                       : by \in Decisive(members[next[self]], witnesses(next[self]))} :
+                       : by \in Decisive(members[next[self]], loaders(next[self]))} :
        /\ x.from = next[self]
        /\ \E quorum \in {some \in SUBSET {by \in members[next[self]] : x \in SentLoaded(self, by)} :
-                           Cardinality(some) = witnesses(next[self])} :
+                           Cardinality(some) = loaders(next[self])} :
             \E used \in Product([by \in quorum |-> UsesLoaded(self, by, TRUE, {}, x)]) :
               LET heldLoaded ==
                     knownLoaded_Epoch[self] \cup FadingLoaded(self, {used[by] : by \in quorum})
@@ -783,15 +796,15 @@ Seal(self) ==  \* Handover.mommie:148
                   /\ UNCHANGED <<byz, calls_move, state, loaded, next, step, started_Epoch,
                                  fired_Execute, fired_Evict, fired_Propose, fired_Copy,
                                  fired_Freeze, fired_Thaw, knownCall, knownMove, knownPinned_Epoch,
-                                 knownSealed_Epoch, fired_Reply, fired_SignPinned, fired_SignLoaded,
-                                 fired_SignSealed, knownAnswer_Replica, knownPinned_Replica,
-                                 knownLoaded_Replica, knownSealed_Replica, epoch, issued, completed,
-                                 since, accepted, calls_submit, fired_Accept, fired_Follow,
-                                 knownAnswer_Client, knownSealed_Client, publishedCall,
-                                 publishedMove, publishedAnswer, publishedPinned, publishedLoaded,
-                                 mayCrash, crashed>>
+                                 knownSealed_Epoch, holds, fired_Reply, fired_SignPinned,
+                                 fired_SignLoaded, fired_SignSealed, knownAnswer_Replica,
+                                 knownPinned_Replica, knownLoaded_Replica, knownSealed_Replica,
+                                 epoch, issued, completed, since, accepted, calls_submit,
+                                 calls_giveUp, fired_Accept, fired_Follow, knownAnswer_Client,
+                                 knownSealed_Client, publishedCall, publishedMove, publishedAnswer,
+                                 publishedPinned, publishedLoaded, mayCrash, crashed>>
 
-Open(self) ==  \* Handover.mommie:156
+Open(self) ==  \* Handover.mommie:159
   /\ self \notin byz
   /\ self \notin crashed
   /\ started_Epoch[self]
@@ -814,19 +827,20 @@ Open(self) ==  \* Handover.mommie:156
                   /\ UNCHANGED <<byz, calls_move, state, loaded, next, step, started_Epoch,
                                  fired_Execute, fired_Evict, fired_Propose, fired_Copy,
                                  fired_Freeze, fired_Thaw, knownCall, knownMove, knownPinned_Epoch,
-                                 knownLoaded_Epoch, fired_Reply, fired_SignPinned, fired_SignLoaded,
-                                 fired_SignSealed, knownAnswer_Replica, knownPinned_Replica,
-                                 knownLoaded_Replica, knownSealed_Replica, epoch, issued, completed,
-                                 since, accepted, calls_submit, fired_Accept, fired_Follow,
-                                 knownAnswer_Client, knownSealed_Client, publishedCall,
-                                 publishedMove, publishedAnswer, publishedPinned, publishedLoaded,
-                                 publishedSealed, mayCrash, crashed>>
+                                 knownLoaded_Epoch, holds, fired_Reply, fired_SignPinned,
+                                 fired_SignLoaded, fired_SignSealed, knownAnswer_Replica,
+                                 knownPinned_Replica, knownLoaded_Replica, knownSealed_Replica,
+                                 epoch, issued, completed, since, accepted, calls_submit,
+                                 calls_giveUp, fired_Accept, fired_Follow, knownAnswer_Client,
+                                 knownSealed_Client, publishedCall, publishedMove, publishedAnswer,
+                                 publishedPinned, publishedLoaded, publishedSealed, mayCrash,
+                                 crashed>>
 
 ------------------------------------------------------------------------------
 \* NODE Replica
 \* An honest replica repeats what its epoch has ordered, however late.
 
-Reply(self) ==  \* Handover.mommie:164
+Reply(self) ==  \* Handover.mommie:169
   /\ self \notin byz
   /\ self \notin crashed
   /\ \E e \in E :
@@ -847,15 +861,15 @@ Reply(self) ==  \* Handover.mommie:164
                   /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                                  fired_Execute, fired_Evict, fired_Propose, fired_Copy,
                                  fired_Freeze, fired_Thaw, knownCall, knownMove, knownPinned_Epoch,
-                                 knownLoaded_Epoch, knownSealed_Epoch, fired_SignPinned,
+                                 knownLoaded_Epoch, knownSealed_Epoch, holds, fired_SignPinned,
                                  fired_SignLoaded, fired_SignSealed, knownPinned_Replica,
                                  knownLoaded_Replica, knownSealed_Replica, epoch, issued, completed,
-                                 since, accepted, calls_submit, fired_Accept, fired_Follow,
-                                 knownAnswer_Client, knownSealed_Client, publishedCall,
-                                 publishedMove, publishedPinned, publishedLoaded, publishedSealed,
-                                 mayCrash, crashed>>
+                                 since, accepted, calls_submit, calls_giveUp, fired_Accept,
+                                 fired_Follow, knownAnswer_Client, knownSealed_Client,
+                                 publishedCall, publishedMove, publishedPinned, publishedLoaded,
+                                 publishedSealed, mayCrash, crashed>>
 
-SignPinned(self) ==  \* Handover.mommie:168
+SignPinned(self) ==  \* Handover.mommie:173
   /\ self \notin byz
   /\ self \notin crashed
   /\ \E e \in E :
@@ -876,15 +890,15 @@ SignPinned(self) ==  \* Handover.mommie:168
                   /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                                  fired_Execute, fired_Evict, fired_Propose, fired_Copy,
                                  fired_Freeze, fired_Thaw, knownCall, knownMove, knownPinned_Epoch,
-                                 knownLoaded_Epoch, knownSealed_Epoch, fired_Reply,
+                                 knownLoaded_Epoch, knownSealed_Epoch, holds, fired_Reply,
                                  fired_SignLoaded, fired_SignSealed, knownAnswer_Replica,
                                  knownLoaded_Replica, knownSealed_Replica, epoch, issued, completed,
-                                 since, accepted, calls_submit, fired_Accept, fired_Follow,
-                                 knownAnswer_Client, knownSealed_Client, publishedCall,
-                                 publishedMove, publishedAnswer, publishedLoaded, publishedSealed,
-                                 mayCrash, crashed>>
+                                 since, accepted, calls_submit, calls_giveUp, fired_Accept,
+                                 fired_Follow, knownAnswer_Client, knownSealed_Client,
+                                 publishedCall, publishedMove, publishedAnswer, publishedLoaded,
+                                 publishedSealed, mayCrash, crashed>>
 
-SignLoaded(self) ==  \* Handover.mommie:172
+SignLoaded(self) ==  \* Handover.mommie:177
   /\ self \notin byz
   /\ self \notin crashed
   /\ \E e \in E :
@@ -893,6 +907,9 @@ SignLoaded(self) ==  \* Handover.mommie:172
            /\ <<e, x>> \notin fired_SignLoaded[self]
            /\ LET heldLoaded == knownLoaded_Replica[self] \cup FadingLoaded(self, {used})
               IN  /\ fired_SignLoaded' = [fired_SignLoaded EXCEPT ![self] = @ \cup {<<e, x>>}]
+                  /\ holds' = [holds EXCEPT ![self] = IF isFormat4
+                                                      THEN @ \cup {<<x.from, x.step>>}
+                                                      ELSE @]
                   /\ publishedLoaded' = publishedLoaded
                                         \cup {[by |-> self,
                                                to |-> {parent[x.from]},
@@ -905,12 +922,12 @@ SignLoaded(self) ==  \* Handover.mommie:172
                                  knownLoaded_Epoch, knownSealed_Epoch, fired_Reply,
                                  fired_SignPinned, fired_SignSealed, knownAnswer_Replica,
                                  knownPinned_Replica, knownSealed_Replica, epoch, issued, completed,
-                                 since, accepted, calls_submit, fired_Accept, fired_Follow,
-                                 knownAnswer_Client, knownSealed_Client, publishedCall,
-                                 publishedMove, publishedAnswer, publishedPinned, publishedSealed,
-                                 mayCrash, crashed>>
+                                 since, accepted, calls_submit, calls_giveUp, fired_Accept,
+                                 fired_Follow, knownAnswer_Client, knownSealed_Client,
+                                 publishedCall, publishedMove, publishedAnswer, publishedPinned,
+                                 publishedSealed, mayCrash, crashed>>
 
-SignSealed(self) ==  \* Handover.mommie:176
+SignSealed(self) ==  \* Handover.mommie:184
   /\ self \notin byz
   /\ self \notin crashed
   /\ \E e \in E :
@@ -930,18 +947,18 @@ SignSealed(self) ==  \* Handover.mommie:176
                   /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                                  fired_Execute, fired_Evict, fired_Propose, fired_Copy,
                                  fired_Freeze, fired_Thaw, knownCall, knownMove, knownPinned_Epoch,
-                                 knownLoaded_Epoch, knownSealed_Epoch, fired_Reply,
+                                 knownLoaded_Epoch, knownSealed_Epoch, holds, fired_Reply,
                                  fired_SignPinned, fired_SignLoaded, knownAnswer_Replica,
                                  knownPinned_Replica, knownLoaded_Replica, epoch, issued, completed,
-                                 since, accepted, calls_submit, fired_Accept, fired_Follow,
-                                 knownAnswer_Client, knownSealed_Client, publishedCall,
-                                 publishedMove, publishedAnswer, publishedPinned, publishedLoaded,
-                                 mayCrash, crashed>>
+                                 since, accepted, calls_submit, calls_giveUp, fired_Accept,
+                                 fired_Follow, knownAnswer_Client, knownSealed_Client,
+                                 publishedCall, publishedMove, publishedAnswer, publishedPinned,
+                                 publishedLoaded, mayCrash, crashed>>
 
 ------------------------------------------------------------------------------
 \* NODE Client
 
-Submit(self) ==  \* Handover.mommie:189
+Submit(self) ==  \* Handover.mommie:198
   /\ self \notin byz
   /\ self \notin crashed
   /\ calls_submit[self] < AtMost_submit
@@ -959,14 +976,41 @@ Submit(self) ==  \* Handover.mommie:189
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                         fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
                         fired_Thaw, knownCall, knownMove, knownPinned_Epoch, knownLoaded_Epoch,
-                        knownSealed_Epoch, fired_Reply, fired_SignPinned, fired_SignLoaded,
+                        knownSealed_Epoch, holds, fired_Reply, fired_SignPinned, fired_SignLoaded,
                         fired_SignSealed, knownAnswer_Replica, knownPinned_Replica,
                         knownLoaded_Replica, knownSealed_Replica, epoch, completed, since, accepted,
-                        fired_Accept, fired_Follow, knownAnswer_Client, knownSealed_Client,
-                        publishedMove, publishedAnswer, publishedPinned, publishedLoaded,
-                        publishedSealed, mayCrash, crashed>>
+                        calls_giveUp, fired_Accept, fired_Follow, knownAnswer_Client,
+                        knownSealed_Client, publishedMove, publishedAnswer, publishedPinned,
+                        publishedLoaded, publishedSealed, mayCrash, crashed>>
 
-Accept(self) ==  \* Handover.mommie:197
+\* The next call of the session is a fence: once that is answered, the open one has been executed or never will be.
+Fence(self) ==  \* Handover.mommie:207
+  /\ self \notin byz
+  /\ self \notin crashed
+  /\ calls_giveUp[self] < AtMost_giveUp
+  /\ isFormat4
+  /\ completed[self] < issued[self]
+  /\ LET issued1 == issued[self] + 1
+     IN  /\ calls_giveUp' = [calls_giveUp EXCEPT ![self] = @ + 1]
+         /\ issued' = [issued EXCEPT ![self] = issued1]
+         /\ publishedCall' = publishedCall
+                             \cup {[by |-> self,
+                                    to |-> {epoch[self]},
+                                    aud |-> {},
+                                    rec |-> [client |-> self,
+                                             stamp |-> issued1,
+                                             since |-> since[self]]]}
+         /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
+                        fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
+                        fired_Thaw, knownCall, knownMove, knownPinned_Epoch, knownLoaded_Epoch,
+                        knownSealed_Epoch, holds, fired_Reply, fired_SignPinned, fired_SignLoaded,
+                        fired_SignSealed, knownAnswer_Replica, knownPinned_Replica,
+                        knownLoaded_Replica, knownSealed_Replica, epoch, completed, since, accepted,
+                        calls_submit, fired_Accept, fired_Follow, knownAnswer_Client,
+                        knownSealed_Client, publishedMove, publishedAnswer, publishedPinned,
+                        publishedLoaded, publishedSealed, mayCrash, crashed>>
+
+Accept(self) ==  \* Handover.mommie:215
   /\ self \notin byz
   /\ self \notin crashed
   /\ completed[self] < issued[self]
@@ -996,16 +1040,16 @@ Accept(self) ==  \* Handover.mommie:197
                      /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step,
                                     started_Epoch, fired_Execute, fired_Evict, fired_Propose,
                                     fired_Copy, fired_Freeze, fired_Thaw, knownCall, knownMove,
-                                    knownPinned_Epoch, knownLoaded_Epoch, knownSealed_Epoch,
+                                    knownPinned_Epoch, knownLoaded_Epoch, knownSealed_Epoch, holds,
                                     fired_Reply, fired_SignPinned, fired_SignLoaded,
                                     fired_SignSealed, knownAnswer_Replica, knownPinned_Replica,
                                     knownLoaded_Replica, knownSealed_Replica, epoch, issued,
-                                    calls_submit, fired_Follow, knownSealed_Client, publishedCall,
-                                    publishedMove, publishedAnswer, publishedPinned,
+                                    calls_submit, calls_giveUp, fired_Follow, knownSealed_Client,
+                                    publishedCall, publishedMove, publishedAnswer, publishedPinned,
                                     publishedLoaded, publishedSealed, mayCrash, crashed>>
 
 \* An open call is sent again, without asking whether the old epoch executed it.
-Follow(self) ==  \* Handover.mommie:207
+Follow(self) ==  \* Handover.mommie:225
   /\ self \notin byz
   /\ self \notin crashed
   /\ members[epoch[self]] = members[epoch[self]]
@@ -1038,10 +1082,10 @@ Follow(self) ==  \* Handover.mommie:207
                                         started_Epoch, fired_Execute, fired_Evict, fired_Propose,
                                         fired_Copy, fired_Freeze, fired_Thaw, knownCall, knownMove,
                                         knownPinned_Epoch, knownLoaded_Epoch, knownSealed_Epoch,
-                                        fired_Reply, fired_SignPinned, fired_SignLoaded,
+                                        holds, fired_Reply, fired_SignPinned, fired_SignLoaded,
                                         fired_SignSealed, knownAnswer_Replica, knownPinned_Replica,
                                         knownLoaded_Replica, knownSealed_Replica, issued, completed,
-                                        since, accepted, calls_submit, fired_Accept,
+                                        since, accepted, calls_submit, calls_giveUp, fired_Accept,
                                         knownAnswer_Client, publishedMove, publishedAnswer,
                                         publishedPinned, publishedLoaded, publishedSealed, mayCrash,
                                         crashed>>
@@ -1056,12 +1100,13 @@ Crash(self) ==
   /\ crashed' = crashed \cup {self}
   /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch, fired_Execute,
                  fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, knownCall,
-                 knownMove, knownPinned_Epoch, knownLoaded_Epoch, knownSealed_Epoch, fired_Reply,
-                 fired_SignPinned, fired_SignLoaded, fired_SignSealed, knownAnswer_Replica,
-                 knownPinned_Replica, knownLoaded_Replica, knownSealed_Replica, epoch, issued,
-                 completed, since, accepted, calls_submit, fired_Accept, fired_Follow,
-                 knownAnswer_Client, knownSealed_Client, publishedCall, publishedMove,
-                 publishedAnswer, publishedPinned, publishedLoaded, publishedSealed, mayCrash>>
+                 knownMove, knownPinned_Epoch, knownLoaded_Epoch, knownSealed_Epoch, holds,
+                 fired_Reply, fired_SignPinned, fired_SignLoaded, fired_SignSealed,
+                 knownAnswer_Replica, knownPinned_Replica, knownLoaded_Replica, knownSealed_Replica,
+                 epoch, issued, completed, since, accepted, calls_submit, calls_giveUp,
+                 fired_Accept, fired_Follow, knownAnswer_Client, knownSealed_Client, publishedCall,
+                 publishedMove, publishedAnswer, publishedPinned, publishedLoaded, publishedSealed,
+                 mayCrash>>
 
 ------------------------------------------------------------------------------
 \* The system.
@@ -1083,6 +1128,7 @@ Next ==
   \/ \E self \in R : SignLoaded(self)
   \/ \E self \in R : SignSealed(self)
   \/ \E self \in C : Submit(self)
+  \/ \E self \in C : Fence(self)
   \/ \E self \in C : Accept(self)
   \/ \E self \in C : Follow(self)
   \/ \E self \in O \cup E \cup R \cup C : Crash(self)
@@ -1139,8 +1185,8 @@ Owed_Copy(self) ==
      /\ phase[self] = "Serving"
      /\ next[self] # self
   THEN IF members[next[self]] = members[next[self]]
-       THEN IF witnesses(next[self]) = witnesses(next[self])
-            THEN IF IsPositive(witnesses(next[self]))
+       THEN IF loaders(next[self]) = loaders(next[self])
+            THEN IF IsPositive(loaders(next[self]))
                  THEN {<<x>>
                          : x \in {x \in UNION {{stm.rec
                                                   : stm \in {stm \in SureLoaded(self) :
@@ -1152,7 +1198,7 @@ Owed_Copy(self) ==
                                                                : stm2 \in {stm2 \in SureLoaded(self) :
                                                                              /\ stm2.by = by
                                                                              /\ stm2.mine}}})
-                                       >= witnesses(next[self])
+                                       >= loaders(next[self])
                                     /\ <<x>> \notin fired_Copy[self]
                                     /\ x.step = step[self]
                                     /\ step[self] + 1 < maxSteps}}
@@ -1169,8 +1215,8 @@ Owed_Freeze(self) ==
      /\ phase[self] = "Serving"
      /\ next[self] # self
   THEN IF members[next[self]] = members[next[self]]
-       THEN IF witnesses(next[self]) = witnesses(next[self])
-            THEN IF IsPositive(witnesses(next[self]))
+       THEN IF loaders(next[self]) = loaders(next[self])
+            THEN IF IsPositive(loaders(next[self]))
                  THEN {<<x>>
                          : x \in {x \in UNION {{stm.rec
                                                   : stm \in {stm \in SureLoaded(self) :
@@ -1182,7 +1228,7 @@ Owed_Freeze(self) ==
                                                                : stm2 \in {stm2 \in SureLoaded(self) :
                                                                              /\ stm2.by = by
                                                                              /\ stm2.mine}}})
-                                       >= witnesses(next[self])
+                                       >= loaders(next[self])
                                     /\ <<x>> \notin fired_Freeze[self]
                                     /\ x.step = step[self]
                                     /\ step[self] < maxSteps}}
@@ -1228,8 +1274,8 @@ Owed_Load(self) ==
 Owed_Seal(self) ==
   IF self \notin byz /\ self \notin crashed /\ started_Epoch[self] /\ phase[self] = "Paused"
   THEN IF members[next[self]] = members[next[self]]
-       THEN IF witnesses(next[self]) = witnesses(next[self])
-            THEN IF IsPositive(witnesses(next[self]))
+       THEN IF loaders(next[self]) = loaders(next[self])
+            THEN IF IsPositive(loaders(next[self]))
                  THEN {<<x>>
                          : x \in {x \in UNION {{stm.rec
                                                   : stm \in {stm \in SureLoaded(self) :
@@ -1241,7 +1287,7 @@ Owed_Seal(self) ==
                                                                : stm2 \in {stm2 \in SureLoaded(self) :
                                                                              /\ stm2.by = by
                                                                              /\ stm2.mine}}})
-                                       >= witnesses(next[self])
+                                       >= loaders(next[self])
                                     /\ x.step = step[self]}}
                  ELSE {}
             ELSE {}
@@ -1457,7 +1503,7 @@ Spec ==
 \* Properties.
 
 \* A call is answered, unless the service has been handed to an epoch that fails afterwards.
-Answered ==  \* Handover.mommie:233
+Answered ==  \* Handover.mommie:259
   \A c \in C :
     (c \notin byz /\ c \notin mayCrash)
     => (((c \notin byz /\ c \notin mayCrash) => completed[c] < issued[c])

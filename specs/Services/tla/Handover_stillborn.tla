@@ -15,7 +15,9 @@ CONSTANTS
   first,          \* CONST Epoch, Handover.mommie:18
   maxSteps,       \* CONST Int, Handover.mommie:20
   expires,        \* CONST Bool, Handover.mommie:22
+  isFormat4,      \* CONST Bool, Handover.mommie:24
   Placements,     \* the sets of Byzantine principals that are tried
+  AtMost_giveUp,  \* how often each Client.giveUp may be called
   AtMost_submit,  \* how often each Client.submit may be called
   AtMost_move,    \* how often each Operator.move may be called
   Ints,           \* the integers of inputs and Byzantine nodes
@@ -24,11 +26,11 @@ CONSTANTS
 VARIABLES
   byz,              \* the Byzantine principals
   calls_move,       \* how often move was called
-  phase,            \* VAR Phase, Handover.mommie:60
-  state,            \* VAR State, Handover.mommie:61
-  loaded,           \* VAR Int, Handover.mommie:63
-  next,             \* VAR Epoch, Handover.mommie:65
-  step,             \* VAR Int, Handover.mommie:66
+  phase,            \* VAR Phase, Handover.mommie:63
+  state,            \* VAR State, Handover.mommie:64
+  loaded,           \* VAR Int, Handover.mommie:66
+  next,             \* VAR Epoch, Handover.mommie:68
+  step,             \* VAR Int, Handover.mommie:69
   started_Epoch,    \* whether INIT of Epoch has run
   fired_Execute,    \* the instances of Execute that have fired
   fired_Evict,      \* the instances of Evict that have fired
@@ -36,12 +38,14 @@ VARIABLES
   fired_Copy,       \* the instances of Copy that have fired
   fired_Freeze,     \* the instances of Freeze that have fired
   fired_Thaw,       \* the instances of Thaw that have fired
-  epoch,            \* VAR Epoch, Handover.mommie:182
-  issued,           \* VAR Int, Handover.mommie:183
-  completed,        \* VAR Int, Handover.mommie:184
-  since,            \* VAR Int, Handover.mommie:185
-  accepted,         \* GHOST VAR SET<(Call, Int)>, Handover.mommie:186
+  holds,            \* GHOST VAR SET<(Epoch, Int)>, Handover.mommie:167
+  epoch,            \* VAR Epoch, Handover.mommie:190
+  issued,           \* VAR Int, Handover.mommie:191
+  completed,        \* VAR Int, Handover.mommie:192
+  since,            \* VAR Int, Handover.mommie:193
+  accepted,         \* GHOST VAR SET<(Call, Int)>, Handover.mommie:194
   calls_submit,     \* how often submit was called
+  calls_giveUp,     \* how often giveUp was called
   fired_Accept,     \* the instances of Accept that have fired
   fired_Follow,     \* the instances of Follow that have fired
   publishedCall,    \* the Call statements of honest issuers
@@ -53,9 +57,9 @@ VARIABLES
 
 vars ==
   <<byz, calls_move, phase, state, loaded, next, step, started_Epoch, fired_Execute, fired_Evict,
-    fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, epoch, issued, completed, since, accepted,
-    calls_submit, fired_Accept, fired_Follow, publishedCall, publishedMove, publishedAnswer,
-    publishedPinned, publishedLoaded, publishedSealed>>
+    fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, holds, epoch, issued, completed, since,
+    accepted, calls_submit, calls_giveUp, fired_Accept, fired_Follow, publishedCall, publishedMove,
+    publishedAnswer, publishedPinned, publishedLoaded, publishedSealed>>
 
 ------------------------------------------------------------------------------
 \* Values.
@@ -71,7 +75,9 @@ UpToOne(S) == {<<>>} \cup {<<x2>> : x2 \in S}
 \* A quorum has at least one member.
 IsPositive(n) == n > 0 \/ Assert(FALSE, <<"a quorum of this many issuers", n>>)
 
-witnesses(e) == maxByzantine[e] + 1  \* Handover.mommie:47
+witnesses(e) == maxByzantine[e] + 1  \* Handover.mommie:49
+
+loaders(e) == IF isFormat4 THEN Cardinality(members[e]) ELSE witnesses(e)  \* Handover.mommie:50
 
 ------------------------------------------------------------------------------
 \* Principals and faults.
@@ -86,30 +92,30 @@ Decisive(S, n) == IF Cardinality(S \cap byz) < n THEN S \ byz ELSE S
 \* What inputs and Byzantine nodes range over.
 
 \* What a Byzantine node can say about Answer: the universe of the MODEL, and what it saw.
-LiesAnswer ==  \* Handover.mommie:36
+LiesAnswer ==  \* Handover.mommie:38
   [from : E, client : C, stamp : Ints, position : Ints] \cup {stm.rec : stm \in publishedAnswer}
 
 \* What a Byzantine node can say about Call: the universe of the MODEL, and what it saw.
-LiesCall ==  \* Handover.mommie:30
+LiesCall ==  \* Handover.mommie:32
   [client : C, stamp : Ints, since : Ints] \cup {stm.rec : stm \in publishedCall}
 
 \* What a Byzantine node can say about Loaded: the universe of the MODEL, and what it saw.
-LiesLoaded ==  \* Handover.mommie:40
+LiesLoaded ==  \* Handover.mommie:42
   [from : E, step : Ints] \cup {stm.rec : stm \in publishedLoaded}
 
 \* What a Byzantine node can say about Move: the universe of the MODEL, and what it saw.
-LiesMove == [to : E] \cup {stm.rec : stm \in publishedMove}  \* Handover.mommie:35
+LiesMove == [to : E] \cup {stm.rec : stm \in publishedMove}  \* Handover.mommie:37
 
 \* What a Byzantine node can say about State: the universe of the MODEL, and what it saw.
-LiesState ==  \* Handover.mommie:33
+LiesState ==  \* Handover.mommie:35
   [history : UpToOne(LiesCall), sessions : PartialMaps(C, Ints \X Ints), horizon : Ints]
 
 \* What a Byzantine node can say about Pinned: the universe of the MODEL, and what it saw.
-LiesPinned ==  \* Handover.mommie:38
+LiesPinned ==  \* Handover.mommie:40
   [from : E, to : E, step : Ints, state : LiesState] \cup {stm.rec : stm \in publishedPinned}
 
 \* What a Byzantine node can say about Sealed: the universe of the MODEL, and what it saw.
-LiesSealed ==  \* Handover.mommie:42
+LiesSealed ==  \* Handover.mommie:44
   [from : E, to : E, step : Ints] \cup {stm.rec : stm \in publishedSealed}
 
 ------------------------------------------------------------------------------
@@ -152,7 +158,7 @@ SentSealed(n, i) ==
   ELSE {stm.rec : stm \in {stm \in publishedSealed : stm.by = i /\ n \in stm.to}}
 
 \* The Pinned records that this pattern has to try; a Byzantine node's are built field by field.
-Candidates1_Pinned(by, self) ==  \* Handover.mommie:140
+Candidates1_Pinned(by, self) ==  \* Handover.mommie:143
   IF by \notin byz
   THEN SentPinned(self, by)
   ELSE LET each_x_from == {parent[self]} \cap E
@@ -182,12 +188,14 @@ Init ==
   /\ fired_Copy = [self \in E \ byz |-> {}]
   /\ fired_Freeze = [self \in E \ byz |-> {}]
   /\ fired_Thaw = [self \in E \ byz |-> {}]
+  /\ holds = [self \in R \ byz |-> {}]
   /\ epoch = [self \in C \ byz |-> first]
   /\ issued = [self \in C \ byz |-> 0]
   /\ completed = [self \in C \ byz |-> 0]
   /\ since = [self \in C \ byz |-> 0]
   /\ accepted = [self \in C \ byz |-> {}]
   /\ calls_submit = [self \in C \ byz |-> 0]
+  /\ calls_giveUp = [self \in C \ byz |-> 0]
   /\ fired_Accept = [self \in C \ byz |-> {}]
   /\ fired_Follow = [self \in C \ byz |-> {}]
   /\ publishedCall = {}
@@ -201,7 +209,7 @@ Init ==
 \* NODE Operator
 
 \* This is the operator's only step, so its crash strands nothing.
-Ask(self) ==  \* Handover.mommie:53
+Ask(self) ==  \* Handover.mommie:56
   /\ self \notin byz
   /\ calls_move[self] < AtMost_move
   /\ \E to \in E :
@@ -210,17 +218,17 @@ Ask(self) ==  \* Handover.mommie:53
        /\ publishedMove' = publishedMove
                            \cup {[by |-> self, to |-> {parent[to]}, aud |-> {}, rec |-> [to |-> to]]}
        /\ UNCHANGED <<byz, phase, state, loaded, next, step, started_Epoch, fired_Execute,
-                      fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, epoch,
-                      issued, completed, since, accepted, calls_submit, fired_Accept, fired_Follow,
-                      publishedCall, publishedAnswer, publishedPinned, publishedLoaded,
-                      publishedSealed>>
+                      fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, holds,
+                      epoch, issued, completed, since, accepted, calls_submit, calls_giveUp,
+                      fired_Accept, fired_Follow, publishedCall, publishedAnswer, publishedPinned,
+                      publishedLoaded, publishedSealed>>
 
 ------------------------------------------------------------------------------
 \* NODE Epoch
 
-isKnown(self, c) == c \in DOMAIN state[self].sessions  \* Handover.mommie:68
+isKnown(self, c) == c \in DOMAIN state[self].sessions  \* Handover.mommie:71
 
-StartEpoch(self) ==  \* Handover.mommie:59
+StartEpoch(self) ==  \* Handover.mommie:62
   /\ self \notin byz
   /\ ~started_Epoch[self]
   /\ LET taken == self # first
@@ -233,12 +241,12 @@ StartEpoch(self) ==  \* Handover.mommie:59
                                             rec |-> [from |-> self, step |-> 0]]}
                                 ELSE publishedLoaded)
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, fired_Execute,
-                        fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, epoch,
-                        issued, completed, since, accepted, calls_submit, fired_Accept,
-                        fired_Follow, publishedCall, publishedMove, publishedAnswer,
+                        fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, holds,
+                        epoch, issued, completed, since, accepted, calls_submit, calls_giveUp,
+                        fired_Accept, fired_Follow, publishedCall, publishedMove, publishedAnswer,
                         publishedPinned, publishedSealed>>
 
-Execute(self) ==  \* Handover.mommie:79
+Execute(self) ==  \* Handover.mommie:82
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Serving"
@@ -272,11 +280,11 @@ Execute(self) ==  \* Handover.mommie:79
                                                       position |-> state1.sessions[c][2]]]}
                 /\ UNCHANGED <<byz, calls_move, phase, loaded, next, step, started_Epoch,
                                fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw,
-                               epoch, issued, completed, since, accepted, calls_submit,
-                               fired_Accept, fired_Follow, publishedCall, publishedMove,
-                               publishedPinned, publishedLoaded, publishedSealed>>
+                               holds, epoch, issued, completed, since, accepted, calls_submit,
+                               calls_giveUp, fired_Accept, fired_Follow, publishedCall,
+                               publishedMove, publishedPinned, publishedLoaded, publishedSealed>>
 
-Evict(self) ==  \* Handover.mommie:96
+Evict(self) ==  \* Handover.mommie:99
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Serving"
@@ -291,12 +299,12 @@ Evict(self) ==  \* Handover.mommie:96
                                                          @@ <<>>,
                                             horizon |-> Max({@.horizon, lastUse[2] + 1})]]
        /\ UNCHANGED <<byz, calls_move, phase, loaded, next, step, started_Epoch, fired_Execute,
-                      fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, epoch, issued, completed,
-                      since, accepted, calls_submit, fired_Accept, fired_Follow, publishedCall,
-                      publishedMove, publishedAnswer, publishedPinned, publishedLoaded,
-                      publishedSealed>>
+                      fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, holds, epoch, issued,
+                      completed, since, accepted, calls_submit, calls_giveUp, fired_Accept,
+                      fired_Follow, publishedCall, publishedMove, publishedAnswer, publishedPinned,
+                      publishedLoaded, publishedSealed>>
 
-Propose(self) ==  \* Handover.mommie:107
+Propose(self) ==  \* Handover.mommie:110
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Serving"
@@ -308,25 +316,25 @@ Propose(self) ==  \* Handover.mommie:107
          /\ next' = [next EXCEPT ![self] = m.to]
          /\ step' = [step EXCEPT ![self] = 0]
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, started_Epoch, fired_Execute,
-                        fired_Evict, fired_Copy, fired_Freeze, fired_Thaw, epoch, issued, completed,
-                        since, accepted, calls_submit, fired_Accept, fired_Follow, publishedCall,
-                        publishedMove, publishedAnswer, publishedPinned, publishedLoaded,
-                        publishedSealed>>
+                        fired_Evict, fired_Copy, fired_Freeze, fired_Thaw, holds, epoch, issued,
+                        completed, since, accepted, calls_submit, calls_giveUp, fired_Accept,
+                        fired_Follow, publishedCall, publishedMove, publishedAnswer,
+                        publishedPinned, publishedLoaded, publishedSealed>>
 
 \* Each round of the copy ends in another, or in the freeze. The library decides by how much has changed.
-Copy(self) ==  \* Handover.mommie:116
+Copy(self) ==  \* Handover.mommie:119
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Serving"
   /\ next[self] # self
   /\ members[next[self]] = members[next[self]]
-  /\ witnesses(next[self]) = witnesses(next[self])
-  /\ IsPositive(witnesses(next[self])) = TRUE
+  /\ loaders(next[self]) = loaders(next[self])
+  /\ IsPositive(loaders(next[self])) = TRUE
   /\ \E x \in UNION {SentLoaded(self, by)
-                       : by \in Decisive(members[next[self]], witnesses(next[self]))} :
+                       : by \in Decisive(members[next[self]], loaders(next[self]))} :
        /\ x.from = next[self]
        /\ Cardinality({by \in members[next[self]] : x \in SentLoaded(self, by)})
-          >= witnesses(next[self])
+          >= loaders(next[self])
        /\ <<x>> \notin fired_Copy[self]
        /\ x.step = step[self]
        /\ step[self] + 1 < maxSteps
@@ -343,23 +351,23 @@ Copy(self) ==  \* Handover.mommie:116
                                                     state |-> state[self]]]}
               /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, started_Epoch,
                              fired_Execute, fired_Evict, fired_Propose, fired_Freeze, fired_Thaw,
-                             epoch, issued, completed, since, accepted, calls_submit, fired_Accept,
-                             fired_Follow, publishedCall, publishedMove, publishedAnswer,
-                             publishedLoaded, publishedSealed>>
+                             holds, epoch, issued, completed, since, accepted, calls_submit,
+                             calls_giveUp, fired_Accept, fired_Follow, publishedCall, publishedMove,
+                             publishedAnswer, publishedLoaded, publishedSealed>>
 
-Freeze(self) ==  \* Handover.mommie:121
+Freeze(self) ==  \* Handover.mommie:124
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Serving"
   /\ next[self] # self
   /\ members[next[self]] = members[next[self]]
-  /\ witnesses(next[self]) = witnesses(next[self])
-  /\ IsPositive(witnesses(next[self])) = TRUE
+  /\ loaders(next[self]) = loaders(next[self])
+  /\ IsPositive(loaders(next[self])) = TRUE
   /\ \E x \in UNION {SentLoaded(self, by)
-                       : by \in Decisive(members[next[self]], witnesses(next[self]))} :
+                       : by \in Decisive(members[next[self]], loaders(next[self]))} :
        /\ x.from = next[self]
        /\ Cardinality({by \in members[next[self]] : x \in SentLoaded(self, by)})
-          >= witnesses(next[self])
+          >= loaders(next[self])
        /\ <<x>> \notin fired_Freeze[self]
        /\ x.step = step[self]
        /\ step[self] < maxSteps
@@ -376,13 +384,13 @@ Freeze(self) ==  \* Handover.mommie:121
                                                     step |-> step1,
                                                     state |-> state[self]]]}
               /\ UNCHANGED <<byz, calls_move, state, loaded, next, started_Epoch, fired_Execute,
-                             fired_Evict, fired_Propose, fired_Copy, fired_Thaw, epoch, issued,
-                             completed, since, accepted, calls_submit, fired_Accept, fired_Follow,
-                             publishedCall, publishedMove, publishedAnswer, publishedLoaded,
-                             publishedSealed>>
+                             fired_Evict, fired_Propose, fired_Copy, fired_Thaw, holds, epoch,
+                             issued, completed, since, accepted, calls_submit, calls_giveUp,
+                             fired_Accept, fired_Follow, publishedCall, publishedMove,
+                             publishedAnswer, publishedLoaded, publishedSealed>>
 
 \* Thaw and Seal are ordered in one log, so a freeze ends in exactly one of them.
-Thaw(self) ==  \* Handover.mommie:130
+Thaw(self) ==  \* Handover.mommie:133
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Paused"
@@ -404,12 +412,12 @@ Thaw(self) ==  \* Handover.mommie:130
                                                           state |-> state[self]]]}
                                      ELSE publishedPinned)
               /\ UNCHANGED <<byz, calls_move, state, loaded, next, started_Epoch, fired_Execute,
-                             fired_Evict, fired_Propose, fired_Copy, fired_Freeze, epoch, issued,
-                             completed, since, accepted, calls_submit, fired_Accept, fired_Follow,
-                             publishedCall, publishedMove, publishedAnswer, publishedLoaded,
-                             publishedSealed>>
+                             fired_Evict, fired_Propose, fired_Copy, fired_Freeze, holds, epoch,
+                             issued, completed, since, accepted, calls_submit, calls_giveUp,
+                             fired_Accept, fired_Follow, publishedCall, publishedMove,
+                             publishedAnswer, publishedLoaded, publishedSealed>>
 
-Load(self) ==  \* Handover.mommie:139
+Load(self) ==  \* Handover.mommie:142
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Staging"
@@ -433,22 +441,22 @@ Load(self) ==  \* Handover.mommie:139
                                            rec |-> [from |-> self, step |-> loaded1]]}
               /\ UNCHANGED <<byz, calls_move, phase, next, step, started_Epoch, fired_Execute,
                              fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw,
-                             epoch, issued, completed, since, accepted, calls_submit, fired_Accept,
-                             fired_Follow, publishedCall, publishedMove, publishedAnswer,
-                             publishedPinned, publishedSealed>>
+                             holds, epoch, issued, completed, since, accepted, calls_submit,
+                             calls_giveUp, fired_Accept, fired_Follow, publishedCall, publishedMove,
+                             publishedAnswer, publishedPinned, publishedSealed>>
 
-Seal(self) ==  \* Handover.mommie:148
+Seal(self) ==  \* Handover.mommie:151
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Paused"
   /\ members[next[self]] = members[next[self]]
-  /\ witnesses(next[self]) = witnesses(next[self])
-  /\ IsPositive(witnesses(next[self])) = TRUE
+  /\ loaders(next[self]) = loaders(next[self])
+  /\ IsPositive(loaders(next[self])) = TRUE
   /\ (\E x \in UNION {SentLoaded(self, by)
-                        : by \in Decisive(members[next[self]], witnesses(next[self]))} :
+                        : by \in Decisive(members[next[self]], loaders(next[self]))} :
         /\ x.from = next[self]
         /\ Cardinality({by \in members[next[self]] : x \in SentLoaded(self, by)})
-           >= witnesses(next[self])
+           >= loaders(next[self])
         /\ x.step = step[self])
      = TRUE
   /\ phase' = [phase EXCEPT ![self] = "Closed"]
@@ -458,11 +466,12 @@ Seal(self) ==  \* Handover.mommie:148
                                aud |-> {},
                                rec |-> [from |-> self, to |-> next[self], step |-> step[self]]]}
   /\ UNCHANGED <<byz, calls_move, state, loaded, next, step, started_Epoch, fired_Execute,
-                 fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, epoch, issued,
-                 completed, since, accepted, calls_submit, fired_Accept, fired_Follow,
-                 publishedCall, publishedMove, publishedAnswer, publishedPinned, publishedLoaded>>
+                 fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, holds, epoch,
+                 issued, completed, since, accepted, calls_submit, calls_giveUp, fired_Accept,
+                 fired_Follow, publishedCall, publishedMove, publishedAnswer, publishedPinned,
+                 publishedLoaded>>
 
-Open(self) ==  \* Handover.mommie:156
+Open(self) ==  \* Handover.mommie:159
   /\ self \notin byz
   /\ started_Epoch[self]
   /\ phase[self] = "Staging"
@@ -479,16 +488,16 @@ Open(self) ==  \* Handover.mommie:156
      = TRUE
   /\ phase' = [phase EXCEPT ![self] = "Serving"]
   /\ UNCHANGED <<byz, calls_move, state, loaded, next, step, started_Epoch, fired_Execute,
-                 fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, epoch, issued,
-                 completed, since, accepted, calls_submit, fired_Accept, fired_Follow,
-                 publishedCall, publishedMove, publishedAnswer, publishedPinned, publishedLoaded,
-                 publishedSealed>>
+                 fired_Evict, fired_Propose, fired_Copy, fired_Freeze, fired_Thaw, holds, epoch,
+                 issued, completed, since, accepted, calls_submit, calls_giveUp, fired_Accept,
+                 fired_Follow, publishedCall, publishedMove, publishedAnswer, publishedPinned,
+                 publishedLoaded, publishedSealed>>
 
 ------------------------------------------------------------------------------
 \* NODE Replica
 \* An honest replica repeats what its epoch has ordered, however late.
 
-Reply(self) ==  \* Handover.mommie:164
+Reply(self) ==  \* Handover.mommie:169
   /\ self \notin byz
   /\ \E e \in E :
        \E x \in SentAnswer(self, e) :
@@ -502,11 +511,11 @@ Reply(self) ==  \* Handover.mommie:164
                                                position |-> x.position]]}
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                         fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
-                        fired_Thaw, epoch, issued, completed, since, accepted, calls_submit,
-                        fired_Accept, fired_Follow, publishedCall, publishedMove, publishedPinned,
-                        publishedLoaded, publishedSealed>>
+                        fired_Thaw, holds, epoch, issued, completed, since, accepted, calls_submit,
+                        calls_giveUp, fired_Accept, fired_Follow, publishedCall, publishedMove,
+                        publishedPinned, publishedLoaded, publishedSealed>>
 
-SignPinned(self) ==  \* Handover.mommie:168
+SignPinned(self) ==  \* Handover.mommie:173
   /\ self \notin byz
   /\ \E e \in E :
        \E x \in SentPinned(self, e) :
@@ -520,14 +529,15 @@ SignPinned(self) ==  \* Handover.mommie:168
                                                state |-> x.state]]}
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                         fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
-                        fired_Thaw, epoch, issued, completed, since, accepted, calls_submit,
-                        fired_Accept, fired_Follow, publishedCall, publishedMove, publishedAnswer,
-                        publishedLoaded, publishedSealed>>
+                        fired_Thaw, holds, epoch, issued, completed, since, accepted, calls_submit,
+                        calls_giveUp, fired_Accept, fired_Follow, publishedCall, publishedMove,
+                        publishedAnswer, publishedLoaded, publishedSealed>>
 
-SignLoaded(self) ==  \* Handover.mommie:172
+SignLoaded(self) ==  \* Handover.mommie:177
   /\ self \notin byz
   /\ \E e \in E :
        \E x \in SentLoaded(self, e) :
+         /\ holds' = [holds EXCEPT ![self] = IF isFormat4 THEN @ \cup {<<x.from, x.step>>} ELSE @]
          /\ publishedLoaded' = publishedLoaded
                                \cup {[by |-> self,
                                       to |-> {parent[x.from]},
@@ -536,10 +546,10 @@ SignLoaded(self) ==  \* Handover.mommie:172
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                         fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
                         fired_Thaw, epoch, issued, completed, since, accepted, calls_submit,
-                        fired_Accept, fired_Follow, publishedCall, publishedMove, publishedAnswer,
-                        publishedPinned, publishedSealed>>
+                        calls_giveUp, fired_Accept, fired_Follow, publishedCall, publishedMove,
+                        publishedAnswer, publishedPinned, publishedSealed>>
 
-SignSealed(self) ==  \* Handover.mommie:176
+SignSealed(self) ==  \* Handover.mommie:184
   /\ self \notin byz
   /\ \E e \in E :
        \E x \in SentSealed(self, e) :
@@ -550,14 +560,14 @@ SignSealed(self) ==  \* Handover.mommie:176
                                       rec |-> [from |-> x.from, to |-> x.to, step |-> x.step]]}
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                         fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
-                        fired_Thaw, epoch, issued, completed, since, accepted, calls_submit,
-                        fired_Accept, fired_Follow, publishedCall, publishedMove, publishedAnswer,
-                        publishedPinned, publishedLoaded>>
+                        fired_Thaw, holds, epoch, issued, completed, since, accepted, calls_submit,
+                        calls_giveUp, fired_Accept, fired_Follow, publishedCall, publishedMove,
+                        publishedAnswer, publishedPinned, publishedLoaded>>
 
 ------------------------------------------------------------------------------
 \* NODE Client
 
-Submit(self) ==  \* Handover.mommie:189
+Submit(self) ==  \* Handover.mommie:198
   /\ self \notin byz
   /\ calls_submit[self] < AtMost_submit
   /\ completed[self] = issued[self]
@@ -573,11 +583,33 @@ Submit(self) ==  \* Handover.mommie:189
                                              since |-> since[self]]]}
          /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                         fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
-                        fired_Thaw, epoch, completed, since, accepted, fired_Accept, fired_Follow,
-                        publishedMove, publishedAnswer, publishedPinned, publishedLoaded,
-                        publishedSealed>>
+                        fired_Thaw, holds, epoch, completed, since, accepted, calls_giveUp,
+                        fired_Accept, fired_Follow, publishedMove, publishedAnswer, publishedPinned,
+                        publishedLoaded, publishedSealed>>
 
-Accept(self) ==  \* Handover.mommie:197
+\* The next call of the session is a fence: once that is answered, the open one has been executed or never will be.
+Fence(self) ==  \* Handover.mommie:207
+  /\ self \notin byz
+  /\ calls_giveUp[self] < AtMost_giveUp
+  /\ isFormat4
+  /\ completed[self] < issued[self]
+  /\ LET issued1 == issued[self] + 1
+     IN  /\ calls_giveUp' = [calls_giveUp EXCEPT ![self] = @ + 1]
+         /\ issued' = [issued EXCEPT ![self] = issued1]
+         /\ publishedCall' = publishedCall
+                             \cup {[by |-> self,
+                                    to |-> {epoch[self]},
+                                    aud |-> {},
+                                    rec |-> [client |-> self,
+                                             stamp |-> issued1,
+                                             since |-> since[self]]]}
+         /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
+                        fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
+                        fired_Thaw, holds, epoch, completed, since, accepted, calls_submit,
+                        fired_Accept, fired_Follow, publishedMove, publishedAnswer, publishedPinned,
+                        publishedLoaded, publishedSealed>>
+
+Accept(self) ==  \* Handover.mommie:215
   /\ self \notin byz
   /\ completed[self] < issued[self]
   /\ members[epoch[self]] = members[epoch[self]]
@@ -601,12 +633,12 @@ Accept(self) ==  \* Handover.mommie:197
                                                          x.position>>}]
        /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                       fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
-                      fired_Thaw, epoch, issued, calls_submit, fired_Follow, publishedCall,
-                      publishedMove, publishedAnswer, publishedPinned, publishedLoaded,
-                      publishedSealed>>
+                      fired_Thaw, holds, epoch, issued, calls_submit, calls_giveUp, fired_Follow,
+                      publishedCall, publishedMove, publishedAnswer, publishedPinned,
+                      publishedLoaded, publishedSealed>>
 
 \* An open call is sent again, without asking whether the old epoch executed it.
-Follow(self) ==  \* Handover.mommie:207
+Follow(self) ==  \* Handover.mommie:225
   /\ self \notin byz
   /\ members[epoch[self]] = members[epoch[self]]
   /\ witnesses(epoch[self]) = witnesses(epoch[self])
@@ -632,9 +664,9 @@ Follow(self) ==  \* Handover.mommie:207
                                    ELSE publishedCall)
               /\ UNCHANGED <<byz, calls_move, phase, state, loaded, next, step, started_Epoch,
                              fired_Execute, fired_Evict, fired_Propose, fired_Copy, fired_Freeze,
-                             fired_Thaw, issued, completed, since, accepted, calls_submit,
-                             fired_Accept, publishedMove, publishedAnswer, publishedPinned,
-                             publishedLoaded, publishedSealed>>
+                             fired_Thaw, holds, issued, completed, since, accepted, calls_submit,
+                             calls_giveUp, fired_Accept, publishedMove, publishedAnswer,
+                             publishedPinned, publishedLoaded, publishedSealed>>
 
 ------------------------------------------------------------------------------
 \* The system.
@@ -656,6 +688,7 @@ Next ==
   \/ \E self \in R : SignLoaded(self)
   \/ \E self \in R : SignSealed(self)
   \/ \E self \in C : Submit(self)
+  \/ \E self \in C : Fence(self)
   \/ \E self \in C : Accept(self)
   \/ \E self \in C : Follow(self)
 

@@ -1,5 +1,5 @@
 -------------------------- MODULE MCHandover_calls ---------------------------
-\* MODEL calls of Handover.mommie:264
+\* MODEL calls of Handover.mommie:291
 \* Raft to Raft, with a thaw and a second freeze, three calls, and evictions.
 EXTENDS Handover_calls
 
@@ -32,6 +32,10 @@ MC_first == e0
 MC_maxSteps == 3
 
 MC_expires == TRUE
+
+MC_isFormat4 == FALSE
+
+MC_AtMost_giveUp == 1
 
 MC_AtMost_submit == 3
 

@@ -1,5 +1,5 @@
 -------------------------- MODULE MCHandover_chain ---------------------------
-\* MODEL chain of Handover.mommie:302
+\* MODEL chain of Handover.mommie:349
 \* Raft to PBFT to Raft. The client may sleep through both handovers with a call open.
 EXTENDS Handover
 
@@ -36,6 +36,10 @@ MC_first == e0
 MC_maxSteps == 1
 
 MC_expires == FALSE
+
+MC_isFormat4 == FALSE
+
+MC_AtMost_giveUp == 1
 
 MC_AtMost_submit == 1
 

@@ -1,5 +1,5 @@
 -------------------------- MODULE MCHandover_retry ---------------------------
-\* MODEL retry of Handover.mommie:245
+\* MODEL retry of Handover.mommie:271
 \* PBFT to PBFT on other hosts, with a Byzantine replica in each epoch. The copy may take two rounds.
 EXTENDS Handover
 
@@ -36,6 +36,10 @@ MC_first == e0
 MC_maxSteps == 2
 
 MC_expires == FALSE
+
+MC_isFormat4 == FALSE
+
+MC_AtMost_giveUp == 1
 
 MC_AtMost_submit == 1
 

@@ -1,5 +1,5 @@
 -------------------------- MODULE MCHandover_rivals --------------------------
-\* MODEL rivals of Handover.mommie:282
+\* MODEL rivals of Handover.mommie:328
 \* Two configurations compete to follow the first.
 EXTENDS Handover
 
@@ -36,6 +36,10 @@ MC_first == e0
 MC_maxSteps == 1
 
 MC_expires == FALSE
+
+MC_isFormat4 == FALSE
+
+MC_AtMost_giveUp == 1
 
 MC_AtMost_submit == 1
 

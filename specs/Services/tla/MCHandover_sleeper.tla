@@ -1,5 +1,5 @@
 ------------------------- MODULE MCHandover_sleeper --------------------------
-\* MODEL sleeper of Handover.mommie:339
+\* MODEL sleeper of Handover.mommie:388
 \* Liveness across two handovers, with an operator that may crash and a Byzantine replica in the middle epoch.
 EXTENDS Handover_stillborn
 
@@ -36,6 +36,10 @@ MC_first == e0
 MC_maxSteps == 1
 
 MC_expires == FALSE
+
+MC_isFormat4 == FALSE
+
+MC_AtMost_giveUp == 1
 
 MC_AtMost_submit == 1
 

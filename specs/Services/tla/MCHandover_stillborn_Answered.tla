@@ -1,5 +1,5 @@
 -------------------- MODULE MCHandover_stillborn_Answered --------------------
-\* MODEL stillborn of Handover.mommie:321, PROPERTY Answered
+\* MODEL stillborn of Handover.mommie:369, PROPERTY Answered
 \* Liveness: the operator and the whole new epoch may each crash at any step, and an old replica is Byzantine.
 EXTENDS Handover_Answered
 
@@ -34,6 +34,10 @@ MC_first == e0
 MC_maxSteps == 1
 
 MC_expires == FALSE
+
+MC_isFormat4 == FALSE
+
+MC_AtMost_giveUp == 1
 
 MC_AtMost_submit == 1
 

@@ -23,6 +23,13 @@ public sealed class HandoverBugTests
         "stillborn",
         "Answered"
     )]
+    [InlineData(
+        "q.since >= state.horizon",
+        "(FORALL i IN DOMAIN(state.history) : state.history[i] != q)",
+        "fence",
+        "Settled"
+    )]
+    [InlineData("THEN COUNT(members[e]) ELSE", "THEN 1 ELSE", "fence", "Joined")]
     public void A_seeded_bug_is_found(string correct, string faulty, string model, string property)
     {
         var parts = File.ReadAllText(Repository.PathOf("specs", "Services", "Handover.mommie")).Split(correct);
