@@ -134,9 +134,7 @@ internal sealed class Scenario(Cluster cluster)
     }
 
     private bool IsShort(int round) =>
-        World.Violations.Count == 0
-        && round < 100
-        && (cluster.Epochs.Handovers == 0 || cluster.Calls.Answered < cluster.Setting.Calls);
+        round < 100 && (cluster.Epochs.Handovers == 0 || cluster.Calls.Answered < cluster.Setting.Calls);
 
     // Small disks and a dead successor outlast the first check: the service must go on in spite of them.
     private async Task RecoverAsync(Changes changes)

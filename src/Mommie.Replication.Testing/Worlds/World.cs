@@ -69,22 +69,23 @@ internal sealed class World : IDisposable
         return process;
     }
 
-    /// <summary>Runs a script in a process of its own, which no fault touches, until it ends.</summary>
+    /// <summary>Runs a script in a process of its own, which no fault touches, until it ends or something is violated.</summary>
     public void Run(Func<Task> script, CancellationToken cancellation = default)
     {
         var done = director.Start(script);
-        while (!done.IsCompleted && escape is null && Scheduler.Next())
+        while (!done.IsCompleted && escape is null && Violations.Count == 0 && Scheduler.Next())
         {
             cancellation.ThrowIfCancellationRequested();
         }
 
-        if (escape is not null || !done.IsCompleted)
+        if (escape is not null || (!done.IsCompleted && Violations.Count == 0))
         {
             Report("simulator", escape ?? "the script waits for something that nothing will bring");
-            return;
         }
-
-        done.GetAwaiter().GetResult();
+        else if (done.IsCompleted)
+        {
+            done.GetAwaiter().GetResult();
+        }
     }
 
     /// <summary>Runs something later, in the script's process.</summary>

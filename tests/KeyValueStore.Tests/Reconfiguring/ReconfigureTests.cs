@@ -1,5 +1,7 @@
+using System.Text.Json.Nodes;
 using Microsoft.Extensions.Logging.Abstractions;
 using Mommie.Replication;
+using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Operating;
 using Mommie.Runtime.Hosting;
@@ -37,6 +39,24 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
         await service.ReconfigureAsync([], "--limit", "CallBytes=8M");
         await Assert.ThrowsAsync<CallRefusedException>(() => PutAsync(5_000_000));
         await PutAsync((4 << 20) - 600);
+    }
+
+    [Fact]
+    public async Task Status_shows_a_vacant_seat_and_tuned_timeouts_outlast_the_choice_of_a_protocol()
+    {
+        await using var service = LocalService.Create(Keys, ReplicationProtocol.Raft);
+        await service.StartAsync<TestMachine>();
+        await service.ReconfigureAsync([], "--timeout", "retryTimeout=777ms");
+        await service.StopAsync("r3");
+        await service.ReconfigureAsync([], "--protocol", "raft", "--absent", "r3");
+        await service.RetiredAsync();
+        Assert.Equal(777_000, ServiceDirectory.Read(Path.Combine(Keys, "r1")).Plan.Timeouts["retryTimeout"]);
+
+        var status = JsonNode.Parse(await Tool.MommieAsync("status", "--service", Keys, "--format", "json"))![
+            "service"
+        ]!;
+        Assert.Equal((2, 0), ((int)status["epoch"]!, (int)status["spare"]!));
+        Assert.Equal(["up", "up", "vacant"], status["members"]!.AsArray().Select(member => (string?)member!["state"]));
     }
 
     [Fact]

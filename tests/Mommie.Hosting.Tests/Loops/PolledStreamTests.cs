@@ -70,6 +70,22 @@ public sealed class PolledStreamTests
     }
 
     [Fact]
+    public async Task An_end_that_comes_with_the_last_data_is_noticed()
+    {
+        using var loop = new EventLoop(TimeProvider.System, "streams");
+        var (one, other) = await PairAsync(loop);
+        await loop.RunAsync(async () =>
+            {
+                var reading = ReadAsync(one);
+                await other.WriteAsync(new byte[] { 1, 2, 3 }, Ending);
+                await other.DisposeAsync();
+                Assert.Equal((3, 0), (await reading, await ReadAsync(one)));
+                return true;
+            })
+            .Soon();
+    }
+
+    [Fact]
     public async Task Nobody_listening_is_an_error()
     {
         using var loop = new EventLoop(TimeProvider.System, "streams");

@@ -34,6 +34,10 @@ public sealed class ChannelTests
                 var (atServer, atClient) = await Connect(server.Channel!, client.Channel!);
                 Assert.Equal(new Principal("c"), atServer);
                 Assert.Equal(new Principal("r1"), atClient);
+
+                var end = new DateTimeOffset(server.Channel!.Certificate.NotAfter);
+                Assert.Null(server.Channel.Lapse(end.AddDays(-1)));
+                Assert.Contains("has expired on", server.Channel.Lapse(end.AddDays(1)), StringComparison.Ordinal);
             }
         }
         finally
