@@ -17,6 +17,9 @@ internal sealed class SimulatedOperator(Cluster cluster)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(8);
 
+    /// <summary>How long a proof takes; by default, a random time.</summary>
+    public TimeSpan? ProofTime { get; init; }
+
     /// <param name="request">The change.</param>
     /// <param name="protocol">That of the next epoch; null to keep it.</param>
     /// <param name="interruptsAfter">When the operator kills the command.</param>
@@ -51,7 +54,7 @@ internal sealed class SimulatedOperator(Cluster cluster)
         Func<ServiceChange, Task> work
     )
     {
-        var (world, terminal) = (cluster.World, new Terminal(cluster, protocol));
+        var (world, terminal) = (cluster.World, new Terminal(cluster, protocol, ProofTime));
         world.Log("operator", $"reconfigure {words}");
         try
         {
@@ -81,7 +84,7 @@ internal sealed class SimulatedOperator(Cluster cluster)
         }
     }
 
-    private sealed class Terminal(Cluster cluster, ReplicationProtocol? protocol) : IChangeHost
+    private sealed class Terminal(Cluster cluster, ReplicationProtocol? protocol, TimeSpan? proofTime) : IChangeHost
     {
         private static readonly TimeSpan QuickestProof = TimeSpan.FromMilliseconds(1);
         private static readonly TimeSpan SlowestProof = TimeSpan.FromSeconds(2);
@@ -111,7 +114,9 @@ internal sealed class SimulatedOperator(Cluster cluster)
                 );
             }
 
-            ((SimulatedProcess)Simulated.Process!).Block(cluster.Dice.Between(QuickestProof, SlowestProof));
+            ((SimulatedProcess)Simulated.Process!).Block(
+                proofTime ?? cluster.Dice.Between(QuickestProof, SlowestProof)
+            );
             var hasShortLog = cluster.Has(Troubles.SmallLimits) && cluster.Dice.Chance(0.7);
             return (ProvedPlans.For(family, members, hasShortLog), new($"{family}", IsEncrypted: false));
         }

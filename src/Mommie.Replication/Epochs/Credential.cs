@@ -64,14 +64,14 @@ internal sealed record Credential(string Name, IReadOnlyList<SigningKey> Keys)
     }
 
     /// <summary>Erases the keys before one that has become valid. A newer one may belong to a handover in progress.</summary>
-    public static void DropOlder(string directory, byte[]? publicKey)
+    public static void DropOlder(string directory, byte[]? publicKey, bool dropsItToo = false)
     {
-        if (
-            Read(directory) is { } file
-            && file.Seeds.ToList().FindIndex(seed => new SigningKey(seed).Matches(publicKey)) is > 0 and var valid
-        )
+        var file = Read(directory);
+        var index = file?.Seeds.ToList().FindIndex(seed => new SigningKey(seed).Matches(publicKey)) ?? -1;
+        var count = index + (dropsItToo ? 1 : 0);
+        if (count > 0 && count < file!.Seeds.Count)
         {
-            ServiceJson.Save(Path.Combine(directory, FileName), file with { Seeds = [.. file.Seeds.Skip(valid)] });
+            ServiceJson.Save(Path.Combine(directory, FileName), file with { Seeds = [.. file.Seeds.Skip(count)] });
         }
     }
 

@@ -92,8 +92,11 @@ internal sealed class CardCollector(SessionClient client, Epoch head, Plan plan,
     // A smaller service may have fewer failures to spare because it is smaller, but not because of a vacant seat.
     private void CheckSpare(int count, List<string> absent, Survey survey)
     {
+        // A Byzantine member may well be up.
         var down = head.Members.Count(member =>
-            absent.Contains(member.Name) || (survey.Reports.Any() && !IsUp(member.Name, survey))
+            member.SigningKey is null
+            || (head.Witnesses > 1 && absent.Contains(member.Name))
+            || (survey.Reports.Any() && !IsUp(member.Name, survey))
         );
         var most = count - Configuration.QuorumOf(count, ServiceProtocol.Of(plan).MaxByzantine(count));
         var (before, after) = (head.Members.Count - down - head.Quorum, most - absent.Count);
@@ -144,6 +147,7 @@ internal sealed class CardCollector(SessionClient client, Epoch head, Plan plan,
 
     private string AdviceFor(Candidate member) =>
         member.IsNew ? "start it"
+        : member.IsRequired ? "start it, or delete its directory and run this command again"
         : NoticesAbsence
             ? $"start it, or it counts as absent once no replica has heard from it and {AbsenceTime.TotalSeconds:0} s have passed"
         : $"start it, or go on without it with --absent {member.Name}";
@@ -157,7 +161,7 @@ internal sealed class CardCollector(SessionClient client, Epoch head, Plan plan,
         }
 
         return NoticesAbsence
-            && !member.IsNew
+            && !member.IsRequired
             && silence > AbsenceTime
             && await SurveyAsync(cancellation).NoContext() is var survey
             && survey.Reports.Count() >= head.Quorum

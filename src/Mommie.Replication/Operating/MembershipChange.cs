@@ -85,9 +85,12 @@ internal sealed class MembershipChange(
                 caller.MarkRevoked();
             }
 
+            // An ordered command may have overtaken a rotation. Only the key that it replaces is invalid either way.
+            var entry = changed.Concat(operators).LastOrDefault(c => c.Name == caller.Name);
             Credential.DropOlder(
                 caller.Location,
-                changed.Concat(operators).LastOrDefault(c => c.Name == caller.Name)?.Key
+                entry?.Replaces ?? entry?.Key,
+                dropsItToo: entry?.Replaces is not null
             );
         }
     }
@@ -134,7 +137,7 @@ internal sealed class MembershipChange(
 
     private void MarkAbsent(string name)
     {
-        var index = members.FindIndex(member => member.Name == name && !member.IsNew);
+        var index = members.FindIndex(member => member.Name == name && !member.IsRequired);
         members[
             index >= 0 ? index : throw Refused($"{name} cannot be absent: it is no replica that stays a member", null)
         ] = members[index] with
@@ -180,7 +183,7 @@ internal sealed class MembershipChange(
             .Exists(slot => chain.Contains(slot.Proposal?.Epoch ?? chain.First));
         if (isInstalled && old is { IsAbsent: false } && address == old.Address)
         {
-            NeedsHandover = true;
+            (NeedsHandover, members[members.IndexOf(old)]) = (true, old with { IsRequired = true });
             Notes.Add(
                 $"{directory} holds a member, which only gets new keys; to replace it, stop its host and delete that directory"
             );

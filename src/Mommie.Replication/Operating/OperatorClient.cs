@@ -3,6 +3,7 @@ using Microsoft.Extensions.Logging;
 using Mommie.Replication.Clients;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
+using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Modules.Platform;
@@ -40,6 +41,18 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
         };
         await step.NoContext();
     }
+
+    /// <summary>The service's format; null if it is below 3.</summary>
+    public async Task<int?> FormatAsync(CancellationToken cancellation) =>
+        Connection.Sessions is null ? null
+        : ServiceJson
+            .Read<HandoverProgress>(
+                (await Connection.CallAsync(Call.Of(CallKind.Describe), cancellation).NoContext()).Span
+            )
+            .Revoked
+            is null
+            ? ServiceHeader.SessionFormat
+        : CodecContext.LatestFormat;
 
     /// <exception cref="TimeoutException">The service does not answer.</exception>
     public async Task PingAsync(CancellationToken cancellation)

@@ -20,8 +20,15 @@ internal sealed record Candidate(string Name, string Address, string ServerName,
 {
     private const int LaneCount = 2;
 
-    /// <summary>Whether it is being added or replaced. Such a member never counts as absent.</summary>
+    /// <summary>Whether its host waits to become a member.</summary>
     public bool IsNew => ServerName == FrontDoor.Standby;
+
+    /// <summary>Whether the request adds or replaces it. Such a member never counts as absent.</summary>
+    public bool IsRequired
+    {
+        get => field || IsNew;
+        init;
+    }
 
     /// <summary>Whether its seat is to be vacant: nobody will hold its keys.</summary>
     public bool IsAbsent { get; init; }

@@ -61,6 +61,17 @@ internal sealed record Survey(Chain Chain, IReadOnlyList<MemberFinding> Members)
         }
     }
 
+    /// <summary>The chain in a card's directory is older than the epoch that made it an operator, so the hosts are asked.</summary>
+    public static async Task LearnOperatorsAsync(string root, CancellationToken cancellation)
+    {
+        var callers = CallerDirectory.OfOperator(root) is null ? CallerDirectory.All(root) : [];
+        if (callers is [var first, ..])
+        {
+            var survey = await TakeAsync(first, first.ReadChain(), cancellation).NoContext();
+            callers.ForEach(caller => caller.Remember(survey.Chain));
+        }
+    }
+
     /// <summary>Has the leader hand over. Its host waits for the next one for two seconds.</summary>
     /// <returns>The next leader; null if none has taken over.</returns>
     public async Task<string?> TransferAsync(
@@ -117,7 +128,9 @@ internal sealed record Survey(Chain Chain, IReadOnlyList<MemberFinding> Members)
                 answer.Status == AnswerStatus.Ok
                     ? ServiceJson.Read<HostReport>(answer.Payload.Span)
                     : throw new InvalidDataException(
-                        $"it does not accept the credential of {caller.Name}, or runs an older release"
+                        answer.Status == AnswerStatus.Retry
+                            ? "its replica is unresponsive; a command may be running without end"
+                            : $"it does not accept the credential of {caller.Name}, or runs an older release"
                     );
             const long MaxSkew = 1L << 42;
             var skew = Math.Clamp(

@@ -25,7 +25,7 @@ internal static class Tool
     /// <summary>Runs a command, which must succeed, and returns its output.</summary>
     public static Task<string> RunAsync(string command, params string[] arguments) => RunAsync(0, command, arguments);
 
-    private static async Task<string> RunAsync(int exitCode, string command, string[] arguments)
+    public static async Task<string> RunAsync(int exitCode, string command, string[] arguments)
     {
         using var process = Launch(command, arguments);
         var output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);

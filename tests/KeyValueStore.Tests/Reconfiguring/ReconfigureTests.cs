@@ -52,11 +52,34 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
         await service.RetiredAsync();
         Assert.Equal(777_000, ServiceDirectory.Read(Path.Combine(Keys, "r1")).Plan.Timeouts["retryTimeout"]);
 
-        var status = JsonNode.Parse(await Tool.MommieAsync("status", "--service", Keys, "--format", "json"))![
-            "service"
-        ]!;
+        string[] arguments = [Tool.PathOf("mommie.dll"), "status", "--service", Keys, "--format", "json"];
+        var status = JsonNode.Parse(await Tool.RunAsync(exitCode: 1, "dotnet", arguments))!["service"]!;
         Assert.Equal((2, 0), ((int)status["epoch"]!, (int)status["spare"]!));
         Assert.Equal(["up", "up", "vacant"], status["members"]!.AsArray().Select(member => (string?)member!["state"]));
+    }
+
+    [Fact]
+    public async Task An_operator_that_was_added_by_card_operates_and_is_told_the_true_format()
+    {
+        await using var service = LocalService.Create(Keys, ReplicationProtocol.Raft);
+        await service.StartAsync<TestMachine>();
+        await Tool.MommieAsync(
+            "card",
+            "spare",
+            "--service",
+            Path.Combine(Keys, "c5", Chain.FileName),
+            "--keys",
+            scratch["far"]
+        );
+        await service.ReconfigureAsync(
+            [],
+            "--add-operator",
+            Path.Combine(scratch["far"], "spare", IdentityCard.FileName)
+        );
+        Assert.Contains(
+            "the service runs format 4",
+            await Tool.MommieAsync("upgrade", "--keys", scratch["far"], "--service-format", "3")
+        );
     }
 
     [Fact]

@@ -165,6 +165,36 @@ public sealed class OperatorTests
         );
 
     [Fact]
+    public void A_rotation_that_a_replacement_overtakes_erases_no_valid_key() =>
+        Run(
+            ReplicationProtocol.Raft,
+            async cluster =>
+            {
+                var commands = new SimulatedOperator(cluster);
+                var rotation = new SimulatedOperator(cluster) { ProofTime = TimeSpan.FromSeconds(5) }.ChangeAsync(
+                    new() { RotatesCredentials = true }
+                );
+                await SecondsAsync(1);
+                Assert.Null((await commands.ChangeAsync(new() { Replace = ["c3"] })).Error);
+                Assert.Null((await rotation).Error);
+                Assert.Equal("1", await cluster.Callers.Probe("c3").SendAsync("count"));
+            }
+        );
+
+    [Fact]
+    public void A_Raft_member_that_is_up_or_is_to_be_replaced_keeps_its_seat() =>
+        Run(
+            ReplicationProtocol.Raft,
+            async cluster =>
+            {
+                Assert.Contains("0 instead of 1", await FailureAsync(cluster, new() { Absent = ["r3"] }));
+                await cluster["r3"].ShutDownAsync();
+                Assert.Contains("delete its directory", await FailureAsync(cluster, new() { Replace = ["r3"] }));
+            },
+            Troubles.Impatience
+        );
+
+    [Fact]
     public void A_repeated_addition_keeps_the_key_and_a_revoked_name_is_free() =>
         Run(
             ReplicationProtocol.Raft,

@@ -117,7 +117,7 @@ internal static class BackupCommand
         if (report.Interrupted is { } position)
             yield return Warning(
                 $"{report.Replica} died while executing the batch at position {position}, which the restored service will execute too",
-                $"If that batch is what stopped the replicas, run `mommie skip --keys {directory}` and back up again."
+                $"If that batch is what stopped the replicas, run `mommie skip --keys {directory} --position {position}` and back up again."
             );
         if (report.Divergence is { } reason)
             yield return Warning(reason, "Prefer another replica's directory.");

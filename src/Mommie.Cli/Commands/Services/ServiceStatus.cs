@@ -1,5 +1,6 @@
 using Mommie.Api;
 using Mommie.Replication.Directories;
+using Mommie.Replication.Epochs;
 using Mommie.Replication.Operating;
 using Mommie.Replication.Sessions;
 using Mommie.Runtime.Modules.Keys;
@@ -14,11 +15,12 @@ internal sealed record ServiceStatus(Survey Survey)
     internal ExitCode Code => Diagnostics.Any(d => d.Severity == Severity.Error) ? ExitCode.Refuted : ExitCode.Ok;
 
     /// <summary>How many more members may fail; negative without a quorum.</summary>
-    internal int Spare => Survey.Reports.Count() - Survey.Chain.Head.Quorum;
+    internal int Spare => Survey.Reports.Count(HasQuorum) - Survey.Chain.Head.Quorum;
 
     internal IReadOnlyList<Diagnostic> Diagnostics =>
         [
             .. Survey.Members.Where(found => found.Report is null).Select(Missing),
+            .. Survey.Members.Where(found => found.Report is { } report && !HasQuorum(report)).Select(Isolated),
             .. Survey
                 .Members.Where(found => found.Skew.Duration().TotalMilliseconds > ServiceClock.MaxSkew)
                 .Select(Skewed),
@@ -83,6 +85,9 @@ internal sealed record ServiceStatus(Survey Survey)
                 : null
         );
 
+    private static Diagnostic Isolated(MemberFinding found) =>
+        Diagnose(Severity.Error, $"{found.Member.Name} hears from no quorum", null);
+
     private static Diagnostic Skewed(MemberFinding found) =>
         Diagnose(
             Severity.Warning,
@@ -92,4 +97,6 @@ internal sealed record ServiceStatus(Survey Survey)
 
     private static Diagnostic Diagnose(Severity severity, string message, string? fix) =>
         Diagnostic.Create("MOM6041", severity, SourceSpan.WholeFile(""), message, fix);
+
+    private bool HasQuorum(HostReport report) => report.Peers.Count + 1 >= Survey.Chain.Head.Quorum;
 }

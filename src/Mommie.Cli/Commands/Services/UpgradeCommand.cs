@@ -49,7 +49,8 @@ internal static class UpgradeCommand
                 async (client, cancel) =>
                 {
                     await step.Take(client, cancel);
-                    return $"the service runs {step.Kind} {step.Target}";
+                    var reached = parse.GetValue(format) is null ? null : await client.FormatAsync(cancel);
+                    return $"the service runs {step.Kind} {Math.Max(step.Target, reached ?? 0)}";
                 }
             );
         });

@@ -80,9 +80,8 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
                 Request.Submit when isCaller => await SubmitAsync(payload, ended).NoContext(),
                 Request.Query when isCaller => await QueryAsync(payload, ended).NoContext(),
                 Request.Progress when isCaller => IsQuerying() ? Answer.Ok() : Retry,
-                Request.Report when Verify(ServiceJson.Read<Hello>(payload)) is not null => Answer.Ok(
-                    ServiceJson.Write(Report())
-                ),
+                Request.Report when Verify(ServiceJson.Read<Hello>(payload)) is not null => await ReportAsync(ended)
+                    .NoContext(),
                 Request.Transfer when ServiceJson.Read<Hello>(payload) is var hello && IsOperator(hello) =>
                     await TransferAsync(ended).NoContext(),
                 Request.Vouch when isCaller && payload.Length == SHA256.HashSizeInBytes => await VouchAsync(
@@ -179,6 +178,14 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
 
     private bool IsOperator(Hello hello) =>
         !hello.IsMember && Verify(hello) is not null && Record!.Own.Configuration.FindOperator(hello.Name) is not null;
+
+    // The figures are those that the event loop last published, so they mean nothing if it is stuck.
+    private async Task<Answer> ReportAsync(CancellationToken ended)
+    {
+        var turn = replica!.Node.LeaderAsync();
+        await Signal.WaitAsync(turn, HostConnection.AnswerTime / 2, ended);
+        return turn.IsCompletedSuccessfully ? Answer.Ok(ServiceJson.Write(Report())) : Retry;
+    }
 
     private HostReport Report()
     {
