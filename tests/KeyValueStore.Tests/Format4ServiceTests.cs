@@ -126,7 +126,8 @@ public sealed class Format4ServiceTests
     {
         var envelope = first.Enveloped(
             new("operator", Guid.Empty, ++sequence, replica.Sessions.Executed, [call]),
-            DirectEpoch.OperatorKey
+            DirectEpoch.OperatorKey,
+            namesEpoch: false
         );
         var result = replica.Execute("lane0", new CallBatch(-1, default, [envelope]).Encode());
         return Text(Receipt.Decode(AnswerBatch.Decode(result).Answers.Single().Payload).Answers[0]);
