@@ -18,6 +18,7 @@ internal sealed class SimulatedHost
     private readonly Cluster cluster;
     private Task supervisor = Task.CompletedTask;
     private bool isWanted;
+    private bool isStopping;
 
     public SimulatedHost(Cluster cluster, string name)
     {
@@ -134,6 +135,12 @@ internal sealed class SimulatedHost
             await host.StartAsync(CancellationToken.None);
             Host = host;
             cluster.Callers.RunAt(process, Name);
+
+            // It can fail before its start has returned.
+            if (isStopping)
+            {
+                Terminate();
+            }
         }
         catch (Exception e)
             when (e is SettingException or LogException or IOException or NotSupportedException or InvalidDataException)
@@ -149,10 +156,10 @@ internal sealed class SimulatedHost
 
     private ReplicaHost Open(SimulatedProcess process, Action<string> failed)
     {
-        var (options, isStopping) = (cluster.OptionsOf(Name), false);
+        (var options, isStopping) = (cluster.OptionsOf(Name), false);
         void Stop()
         {
-            if (!isStopping)
+            if (!isStopping && !process.IsDead)
             {
                 isStopping = true;
                 failed(Host?.Current?.Node.Completion.Exception?.InnerException?.Message ?? "see its log");
