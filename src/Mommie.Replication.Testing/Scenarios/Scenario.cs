@@ -115,7 +115,11 @@ internal sealed class Scenario(Cluster cluster)
             nemesis.Storm();
             cluster.Callers.Stir();
             await Clock.DelayAsync(cluster.Dice.Between(Moment, Interlude));
-            while (await changes.AttemptAsync() && cluster.Has(Troubles.Changes) && cluster.Dice.Chance(0.6))
+            while (
+                await changes.AttemptAsync()
+                && cluster.Has(Troubles.Changes)
+                && cluster.Dice.Chance(cluster.Setting.Persistence)
+            )
             {
                 nemesis.Storm();
             }

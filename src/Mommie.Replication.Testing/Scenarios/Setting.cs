@@ -52,6 +52,9 @@ internal sealed record Setting(
     /// <summary>How often there are faults. The operator attempts at least one change each time.</summary>
     public int Rounds { get; init; } = 4;
 
+    /// <summary>The chance that a change is followed by another, under new faults and with no calm between.</summary>
+    public double Persistence { get; init; } = 0.6;
+
     /// <summary>A run goes on until so many calls have been answered.</summary>
     public int Calls { get; init; }
 }

@@ -14,10 +14,11 @@ internal static class Campaign
         );
 
     /// <summary>The command <c>simulate FIRST COUNT</c>: a line for each seed and violation, or with one seed, its whole log.</summary>
-    public static int Print(int first, int count)
+    public static int Print(int first, int count, bool isBusy)
     {
+        var setting = isBusy ? Setting with { Certain = Troubles.Changes, Persistence = 0.95 } : Setting;
         var (handovers, failures) = (0, 0);
-        foreach (var run in Enumerable.Range(first, count).Select(seed => Scenario.Run(Setting, (ulong)seed)))
+        foreach (var run in Enumerable.Range(first, count).Select(seed => Scenario.Run(setting, (ulong)seed)))
         {
             Console.WriteLine(string.Concat(count == 1 ? run.Lines.Select(line => line + "\n") : []) + Summary(run));
             run.Violations.ToList().ForEach(violation => Console.WriteLine($"  {violation.Kind}: {violation.Text}"));

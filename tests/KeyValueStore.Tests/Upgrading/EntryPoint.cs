@@ -16,10 +16,8 @@ internal static class EntryPoint
         args switch
         {
             ["replica", var name, "--keys", var keys] => await RunReplicaAsync(name, keys),
-            ["simulate", var first, var count] => Simulating.Campaign.Print(
-                int.Parse(first, null),
-                int.Parse(count, null)
-            ),
+            ["simulate", var first, var count, .. var options] when options is [] or ["--busy"] =>
+                Simulating.Campaign.Print(int.Parse(first, null), int.Parse(count, null), isBusy: options is not []),
             // The rest is what xunit would generate. IDEs pass these options.
             _ when args.Any(arg => arg is "-automated" or "@@") => await ConsoleRunner.Run(args),
             _ => await TestPlatformTestFramework.RunAsync(args, SelfRegisteredExtensions.AddSelfRegisteredExtensions),
