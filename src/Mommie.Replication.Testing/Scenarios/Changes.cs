@@ -17,6 +17,7 @@ internal sealed class Changes(Cluster cluster, SimulatedOperator commands, Nemes
     private readonly HashSet<string> lost = [];
     private SimulatedHost? absent;
     private SimulatedCaller? revoked;
+    private int calms;
     private int made = ProvedPlans.MostReplicas;
 
     private Dice Dice => cluster.Dice;
@@ -57,6 +58,7 @@ internal sealed class Changes(Cluster cluster, SimulatedOperator commands, Nemes
     public async Task SettleAsync()
     {
         await commands.CancelAsync();
+        calms++;
         nemesis.ReviveSuccessor();
         absent?.Start();
         foreach (var host in cluster.Hosts)
@@ -188,10 +190,11 @@ internal sealed class Changes(Cluster cluster, SimulatedOperator commands, Nemes
     // Either before the operator's check for space, or once the next epoch has started.
     private async Task ShrinkDisksAsync()
     {
-        var hosts = cluster.Hosts;
-        if (
-            Dice.Chance(0.3) || await Cluster.UntilAsync(() => hosts.Any(host => host.Host?.Slots.Count > 1), Interlude)
-        )
+        var (hosts, began) = (cluster.Hosts, calms);
+        var isDue =
+            Dice.Chance(0.3)
+            || await Cluster.UntilAsync(() => hosts.Any(host => host.Host?.Slots.Count > 1), Interlude);
+        if (isDue && calms == began)
         {
             var bytes = 1L << Dice.Next(12, 24);
             World.Log("fault", $"the disks have {bytes} bytes for the next epoch");
