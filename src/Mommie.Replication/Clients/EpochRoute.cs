@@ -213,7 +213,8 @@ internal sealed class EpochRoute : IDisposable
     {
         var progress = AskAsync(host.Index, host.Admission.Connection, Request.Progress, default, Closing);
         await Signal.WaitAsync(Task.WhenAny(progress, asking), CheckPeriod, Closing);
-        return progress is { IsCompleted: true, Result.Answer.Status: AnswerStatus.Ok };
+        return !Closing.IsCancellationRequested
+            && progress is { IsCompleted: true, Result.Answer.Status: AnswerStatus.Ok };
     }
 
     // Returns the index of the gateway; null if none is connected.
