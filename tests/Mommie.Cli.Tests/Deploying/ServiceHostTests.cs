@@ -27,7 +27,7 @@ public sealed class ServiceHostTests : IDisposable
         var pod = Load("nodes.yaml").OfType<V1StatefulSet>().First().Spec.Template.Spec;
         var container = Assert.Single(pod.Containers);
         Assert.Equal(
-            $"{Host} --keys /var/lib/mommie --replica r1 --urls http://[::]:8080 --monitor [::]:9464",
+            $"{Host} --keys /var/lib/mommie --replica r1 --urls http://[::]:8080 --listen [::]:7100 --monitor [::]:9464",
             string.Join(' ', container.Command.Concat(container.Args))
         );
         Assert.All(

@@ -15,7 +15,7 @@ public sealed class HandoverBugTests
         "ExactlyOnce"
     )]
     [InlineData("q.since >= state.horizon", "TRUE", "calls", "ExactlyOnce")]
-    [InlineData("WHERE phase == Paused\n  AFTER", "WHERE phase IN { Paused, Closed }\n  AFTER", "calls", "OneWriter")]
+    [InlineData("WHERE phase == Paused\n  AFTER", "WHERE phase IN { Paused, Closed }\n  AFTER", "calls", "OnChain")]
     [InlineData("witnesses(epoch), ME, NOONE] Sealed", "1, ME, NOONE] Sealed", "rivals", "OnChain")]
     [InlineData(
         "WHERE phase == Paused\n  AFTER",
