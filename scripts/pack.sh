@@ -19,7 +19,7 @@ report_built() {
 packages=artifacts/packages
 log=artifacts/pack.log
 rm -rf "$packages"
-projects=(Runtime Runtime.Modules Runtime.Hosting Replication Cli Build Templates)
+projects=(Runtime Runtime.Modules Runtime.Hosting Replication Replication.Testing Cli Build Templates)
 for index in "${!projects[@]}"; do
     project=${projects[index]}
     echo "pack: [$((index + 1))/${#projects[@]}] Mommie.$project ($SECONDS s elapsed)" >&2
