@@ -27,7 +27,7 @@ $(find_projects '' | cut -d / -f 2 | sed 's/^/  /')
 Shards:
 $(shard_names | xargs | fold -s -w 100 | sed 's/^/  /; s/ $//')
 
-The last line is 'N passed, N failed', plus ', N skipped' if any were. See docs/testing.md.
+The last line is 'N passed, N failed', plus ', N skipped' if any were. See docs/internals/testing.md.
 EOF
 }
 

@@ -157,7 +157,7 @@ let refusal (started: Started) placements (recording: Recording) (cycle: int) : 
     match follow started placements recording with
     | Error refusal -> Some refusal
     | Ok(places, links) ->
-        // Only a program with EVERY has steps that lead back (docs/semantics.md, Liveness).
+        // Only a program with EVERY has steps that lead back (docs/internals/semantics.md, Liveness).
         let turning = cycle < count
 
         // Behind the last step stands the place where the cycle begins.

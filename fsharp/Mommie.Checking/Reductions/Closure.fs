@@ -1,4 +1,4 @@
-/// Reduction *lazy*: what firings that are put off lead to at one principal (docs/semantics.md).
+/// Reduction *lazy*: what firings that are put off lead to at one principal (docs/internals/semantics.md).
 ///
 /// A *late* transition is not among a state's successors. A principal's *tail* is the local states that its late firings alone lead to.
 module internal Mommie.Checking.Reductions.Closure

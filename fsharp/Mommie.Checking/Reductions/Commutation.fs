@@ -1,4 +1,4 @@
-/// Reduction *lazy*: the other steps from a closure's states, and whether its deferred firings commute with them (docs/reductions.md).
+/// Reduction *lazy*: the other steps from a closure's states, and whether its deferred firings commute with them (docs/internals/reductions.md).
 module internal Mommie.Checking.Reductions.Commutation
 
 open System

@@ -1,6 +1,6 @@
 /// Reduction *lazy*: which transitions may be put off until something reads what they do.
 ///
-/// docs/semantics.md says what that means and why it is exact. Here are the conditions that the program decides, and the guess which transitions
+/// docs/internals/semantics.md says what that means and why it is exact. Here are the conditions that the program decides, and the guess which transitions
 /// are worth it; that nothing else depends on their steps is looked at while searching (`Deferral`).
 module internal Mommie.Checking.Reductions.Deferrable
 

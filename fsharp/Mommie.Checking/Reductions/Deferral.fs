@@ -1,4 +1,4 @@
-/// Reduction *lazy*: what firings that are put off lead to from a state, and whether they can be put off there (docs/semantics.md).
+/// Reduction *lazy*: what firings that are put off lead to from a state, and whether they can be put off there (docs/internals/semantics.md).
 ///
 /// What is reachable by late firings of all is within the product of the tails (`Closure`), if each is made with the others as far advanced as they get.
 module internal Mommie.Checking.Reductions.Deferral

@@ -1,4 +1,4 @@
-/// What liars must be able to repeat, so that a placement with more of them shows all that one with fewer does (docs/semantics.md,
+/// What liars must be able to repeat, so that a placement with more of them shows all that one with fewer does (docs/internals/semantics.md,
 /// reduction *placements*).
 module internal Mommie.Checking.Reductions.LieCoverage
 

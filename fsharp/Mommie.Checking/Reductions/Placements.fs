@@ -1,6 +1,6 @@
 /// Reduction *placements*: which placements of liars need not be searched, because a larger one shows all that they do.
 ///
-/// docs/semantics.md says why, and under which conditions. Here are those that the program decides before the search; what liars must be able
+/// docs/internals/semantics.md says why, and under which conditions. Here are those that the program decides before the search; what liars must be able
 /// to repeat is looked at while searching (`Search.Invariants`).
 module internal Mommie.Checking.Reductions.Placements
 

@@ -1,6 +1,6 @@
 /// Reduction *symmetry*: states that differ by an exchange of principals, or of values of an opaque type, that nothing tells apart are one state.
 ///
-/// docs/semantics.md says why, and under which conditions.
+/// docs/internals/semantics.md says why, and under which conditions.
 module internal Mommie.Checking.Reductions.Symmetry
 
 open System.Collections.Generic

@@ -78,7 +78,7 @@ let private refutation (claim: Claim) (off: Set<Reduction>) (found: ModelResult)
                         Diagnostic.sort (warning :: found.Diagnostics)
             }
 
-/// Whether this is the difference that docs/reductions.md allows: with *deliver* off, a trigger on a tracked type is evaluated on every held lie.
+/// Whether this is the difference that docs/internals/reductions.md allows: with *deliver* off, a trigger on a tracked type is evaluated on every held lie.
 let private isErrorOnHeldLie (reduced: Plan) (off: Set<Reduction>) (v: Violation) : bool =
     let isInTrigger (t: Transition) : bool =
         t.Name = v.Property

@@ -1,4 +1,4 @@
-/// What a MODEL's START asks of its machines (docs/semantics.md, Scenarios).
+/// What a MODEL's START asks of its machines (docs/internals/semantics.md, Scenarios).
 ///
 /// Only the component `stage` depends on whether the START is resolved, so a counterexample replays without its scenario.
 module Mommie.Core.Model.Openings

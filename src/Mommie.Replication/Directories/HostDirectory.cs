@@ -35,7 +35,7 @@ internal sealed record EpochSlot(string Location, Proposal? Proposal)
 
 /// <summary>
 /// A replica's directory. The first epoch's node is at its top, as a dealer wrote it, and each later one in a subdirectory.
-/// docs/reconfiguration.md lists the files.
+/// docs/internals/reconfiguration.md lists the files.
 /// </summary>
 internal sealed record HostDirectory(string Location, string Name)
 {

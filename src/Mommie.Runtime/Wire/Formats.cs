@@ -5,7 +5,7 @@ namespace Mommie.Runtime.Wire;
 /// <summary>The formats of the language's types. Generated code derives those of its records from them.</summary>
 public static class Formats
 {
-    /// <summary>The number of the canonical bytes as docs/wire-format.md describes them. It changes when they do.</summary>
+    /// <summary>The number of the canonical bytes as docs/internals/wire-format.md describes them. It changes when they do.</summary>
     public const int Version = 1;
 
     /// <summary><c>Bool</c>.</summary>

@@ -149,7 +149,7 @@ public sealed class ChunkedValueTests
 
     private static IEnumerable<IChunk> ChunksOf(IChunk chunk) => chunk.Children.SelectMany(ChunksOf).Prepend(chunk);
 
-    // Written from docs/wire-format.md, with none of the runtime's code.
+    // Written from docs/internals/wire-format.md, with none of the runtime's code.
     private static byte[] ReferenceRoot(List<Page> pages)
     {
         var row = pages.ConvertAll(p =>

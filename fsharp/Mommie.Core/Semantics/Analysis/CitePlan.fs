@@ -1,4 +1,4 @@
-/// Which citations can change what is due in a temporal property's machine (docs/semantics.md, CITING).
+/// Which citations can change what is due in a temporal property's machine (docs/internals/semantics.md, CITING).
 /// The *carrier* of a citation is the statement that cites it.
 module Mommie.Core.Semantics.CitePlan
 

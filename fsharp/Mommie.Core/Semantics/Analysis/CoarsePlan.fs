@@ -1,4 +1,4 @@
-/// An abstraction of a temporal property's machine that forgets what nodes hold (docs/reductions.md, The coarse machine).
+/// An abstraction of a temporal property's machine that forgets what nodes hold (docs/internals/reductions.md, The coarse machine).
 ///
 /// Firings read what is available and remember only what may be cited, so little but promised statements makes an action due. Every fair
 /// run of the exact machine has a fair run here with the same variables.

@@ -1,6 +1,6 @@
 /// What the state of a MODEL consists of, decided before the first state is made.
 ///
-/// docs/semantics.md fixes the state space that the reference semantics, the embedded checker and the emitted TLA+ share. Every
+/// docs/internals/semantics.md fixes the state space that the reference semantics, the embedded checker and the emitted TLA+ share. Every
 /// "present when" of that page is decided here, once; the three read this and decide nothing of it again.
 module Mommie.Core.Semantics.Plan
 
@@ -10,7 +10,7 @@ open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 
-/// The reductions of docs/semantics.md, by the names that `--no-reduce` takes.
+/// The reductions of docs/internals/semantics.md, by the names that `--no-reduce` takes.
 type Reduction =
     /// nobody stores what it merely could have received
     | Deliver

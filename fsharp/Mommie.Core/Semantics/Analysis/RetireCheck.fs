@@ -1,4 +1,4 @@
-/// What the check that retired statements stay unused covers (docs/semantics.md, The RETIRE check).
+/// What the check that retired statements stay unused covers (docs/internals/semantics.md, The RETIRE check).
 module Mommie.Core.Semantics.RetireCheck
 
 open Mommie.Core.Model

@@ -1,4 +1,4 @@
-/// Which RETIREs change the state of a temporal property's machine, and which it can only approximate (docs/semantics.md, Liveness).
+/// Which RETIREs change the state of a temporal property's machine, and which it can only approximate (docs/internals/semantics.md, Liveness).
 module Mommie.Core.Semantics.RetirePlan
 
 open Mommie.Core.Syntax.Tree

@@ -1,4 +1,4 @@
-/// A MODEL's TIMELY line, which restricts when timeouts expire in the machine for a temporal property (docs/semantics.md, Timeouts).
+/// A MODEL's TIMELY line, which restricts when timeouts expire in the machine for a temporal property (docs/internals/semantics.md, Timeouts).
 module Mommie.Core.Semantics.Timeouts
 
 open Mommie.Core.Model.Tree

@@ -1,4 +1,4 @@
-/// The pool: which statements a node may use. The rules of docs/semantics.md, as stated there.
+/// The pool: which statements a node may use. The rules of docs/internals/semantics.md, as stated there.
 module Mommie.Core.Semantics.Pool
 
 open Mommie.Core.Semantics.Value

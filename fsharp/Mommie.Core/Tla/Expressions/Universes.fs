@@ -1,5 +1,5 @@
 /// What inputs, the answers of EXTERNs and liars range over, as TLA+ sets: one named set per record type, so that a reader sees
-/// what a liar can say. The sets are those of docs/semantics.md, member by member.
+/// what a liar can say. The sets are those of docs/internals/semantics.md, member by member.
 module Mommie.Core.Tla.Universes
 
 open Mommie.Core.Syntax.Tree

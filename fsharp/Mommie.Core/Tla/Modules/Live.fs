@@ -1,6 +1,6 @@
 /// The machine of a temporal property in TLA+: the steps that the reduced machine does not have, and fairness.
 ///
-/// Weak fairness of docs/semantics.md asks of each instance that is owed for ever that it is done again and again. Firing an instance that is owed changes the state, so
+/// Weak fairness of docs/internals/semantics.md asks of each instance that is owed for ever that it is done again and again. Firing an instance that is owed changes the state, so
 /// that in a fair run no set of instances, not empty, is for ever exactly what a transition owes while it takes no step. This is what is said here, for each transition of each
 /// node: it needs no list of all instances. It asks less than the definition, so that a property that TLC finds to hold holds of all fair runs; a run that TLC finds is held
 /// against the definition (`Tlc`).

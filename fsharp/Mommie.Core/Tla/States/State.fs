@@ -38,7 +38,7 @@ let answersOf (e: Emission) (x: Extern) =
     | _, Some t -> ofType e Inputs [] t
     | _, None -> Set []
 
-/// The variables of the state in the order of docs/semantics.md.
+/// The variables of the state in the order of docs/internals/semantics.md.
 let stateVariables (e: Emission) : StateVariable list =
     let variable key comment initial =
         {

@@ -3,7 +3,7 @@ using Mommie.Runtime.Wire;
 
 namespace Mommie.Runtime.Nodes.Snapshots;
 
-/// <summary>The bytes of a core's snapshot, as docs/snapshot-format.md describes them.</summary>
+/// <summary>The bytes of a core's snapshot, as docs/internals/snapshot-format.md describes them.</summary>
 /// <param name="core">The node.</param>
 /// <param name="state">What its generated code has declared.</param>
 internal sealed class SnapshotFormat(NodeCore core, CoreState state)

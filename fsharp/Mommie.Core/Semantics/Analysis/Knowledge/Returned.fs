@@ -1,4 +1,4 @@
-/// Records the opaque values that EXTERNs return to honest nodes, so that Byzantine nodes can use them (docs/semantics.md, Lies).
+/// Records the opaque values that EXTERNs return to honest nodes, so that Byzantine nodes can use them (docs/internals/semantics.md, Lies).
 ///
 /// A stateful call leaves its trace in the node's history. A PURE or READS call leaves none, so the program is given a GHOST variable
 /// for each opaque type, to which its bodies add. The machines, the reductions and the TLA+ treat it as an ordinary variable,

@@ -1,4 +1,4 @@
-/// The components `cited`, `attached` and `spent` of a temporal property's machine (docs/semantics.md, CITING). Each is a set of
+/// The components `cited`, `attached` and `spent` of a temporal property's machine (docs/internals/semantics.md, CITING). Each is a set of
 /// citations: (receiver, published statement that carries it, cited statement as the receiver would hold it).
 module Mommie.Core.Semantics.Citations
 

@@ -1,4 +1,4 @@
-/// Restricts the first steps of a run to the scripts of its MODEL's START (docs/semantics.md, Scenarios).
+/// Restricts the first steps of a run to the scripts of its MODEL's START (docs/internals/semantics.md, Scenarios).
 module Mommie.Core.Semantics.Guiding
 
 open System.Collections.Generic

@@ -1,4 +1,4 @@
-/// The machine in which temporal properties are checked: the steps of docs/semantics.md, Liveness, what each step takes of what is
+/// The machine in which temporal properties are checked: the steps of docs/internals/semantics.md, Liveness, what each step takes of what is
 /// fair, and what is owed in a state.
 ///
 /// A statement is *sure* of a node when the node holds it, or when it is promised to the node and so arrives in every fair run. Of a record

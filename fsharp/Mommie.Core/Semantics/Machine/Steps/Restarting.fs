@@ -1,4 +1,4 @@
-/// The restart step, shared by the machines (docs/semantics.md, Restarts).
+/// The restart step, shared by the machines (docs/internals/semantics.md, Restarts).
 module internal Mommie.Core.Semantics.Restarting
 
 open Mommie.Core.Syntax.Tree
