@@ -43,9 +43,9 @@ public sealed partial class GlossaryTests
     [Fact]
     public void A_word_with_two_meanings_gets_both()
     {
-        var output = Tool.Run("explain", "plan").Output;
-        Assert.Contains("plan (of a MODEL): ", output);
-        Assert.Contains("plan (of a deployment): ", output);
+        var output = Tool.Run("explain", "core").Output;
+        Assert.Contains("core (of a node): ", output);
+        Assert.Contains("core (of a proof): ", output);
     }
 
     [Theory]
