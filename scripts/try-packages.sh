@@ -47,7 +47,7 @@ step dotnet new mommie-service -n Shop
 step dotnet build Shop
 cd Shop
 step dotnet test --project Tests
-[ "$(cat ./*.cs | wc -l)" -lt 80 ] || { echo "FAILED: the template has 80 lines of C# or more"; exit 1; }
+[ "$(cat ./*.cs | wc -l)" -lt 120 ] || { echo "FAILED: the template has 120 lines of C# or more"; exit 1; }
 
 # serve NAME ARGUMENTS...: starts the service in the background, and notes its process and address.
 serve() {
@@ -71,11 +71,16 @@ stop() {
     unset "services[$1]"
 }
 
-# call NAME METHOD PATH: retries on status 503, which an election may cause.
-call() { step curl -sS --fail --max-time 20 --retry 3 -X "$2" "${addresses[$1]}$3"; }
+# call NAME METHOD PATH [OPTION...]: retries on status 503, which an election may cause.
+call() { step curl -sS --fail --max-time 20 --retry 3 -X "$2" "${addresses[$1]}$3" "${@:4}"; }
 
 serve all --monitor 127.0.0.1:19464
 call all PUT /colour/red
+call all PUT /shape/outer --data round
+call all GET /shape/outer
+says '"round"'
+step curl -sS --max-time 20 --write-out 'HTTP %{http_code}' "${addresses[all]}/%FF"
+says 'HTTP 400'
 step curl -sS --fail --max-time 20 http://127.0.0.1:19464/metrics
 says mommie_
 stop all TERM

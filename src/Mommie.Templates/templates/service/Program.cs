@@ -21,22 +21,20 @@ if (config["monitor"] is { } monitor)
         .AddSingleton(Sdk.CreateMeterProviderBuilder().AddMeter("Mommie.*").AddPrometheusExporter().Build());
 var app = builder.Build();
 var client = app.Services.GetRequiredService<ReplicatedClient<Command, Answer>>();
-app.MapGet("/{key}", (HttpRequest request) => InvokeAsync(request, path => new Get(path[^1])));
-app.MapPut("/{key}/{value}", (HttpRequest request) => InvokeAsync(request, path => new Put(path[^2], path[^1])));
+app.MapMethods("/{**key}", ["GET", "PUT"], ServeAsync);
 app.Run();
 
-async Task<IResult> InvokeAsync(HttpRequest request, Func<string[], Command> commandOf)
+async Task<IResult> ServeAsync(HttpRequest request, CancellationToken aborted)
 {
-    // Route values are decoded except for %2F, so the keys a/b and a%2Fb would be one.
-    var target = request.HttpContext.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
-    var path = Array.ConvertAll(target.Split('?')[0].TrimEnd('/').Split('/'), Uri.UnescapeDataString);
     try
     {
-        var (command, aborted) = (commandOf(path), request.HttpContext.RequestAborted);
-        var call = command is Get ? client.QueryAsync(command, aborted) : client.InvokeAsync(command, aborted);
-        return Results.Ok(await call);
+        var (key, value) = await KeyValueRequest.ReadAsync(request, aborted);
+        var answer = value is null
+            ? await client.QueryAsync(new Get(key), aborted)
+            : await client.InvokeAsync(new Put(key, value), aborted);
+        return Results.Ok(answer);
     }
-    catch (Exception e) when (e is CallRefusedException or CommandRejectedException)
+    catch (Exception e) when (e is BadHttpRequestException or CallRefusedException or CommandRejectedException)
     {
         return Results.Problem(e.Message, statusCode: StatusCodes.Status400BadRequest);
     }
