@@ -123,7 +123,7 @@ internal sealed class LaneSet : IAsyncDisposable
             await started.Task.NoContext();
             ObjectDisposedException.ThrowIf(isDisposed, this);
             var done = await gateway.CallAsync(client, protocol.Submit(op)).NoContext();
-            var (answered, result) = protocol.Done(done);
+            var (answered, result) = ServiceProtocol.Done(done);
             return answered.Equals(op)
                 ? result
                 : throw new NodeStoppedException($"{client} got another batch's answer");

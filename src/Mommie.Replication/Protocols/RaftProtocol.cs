@@ -7,35 +7,19 @@ using Mommie.Runtime.Wire;
 namespace Mommie.Replication.Protocols;
 
 /// <summary>The binding of RaftService.mommie.</summary>
-internal sealed class RaftProtocol : ServiceProtocol
+internal sealed class RaftProtocol : RaftFamily<Entry>
 {
     private static readonly int AliveType = new RaftServiceProgram().RecordTypes.ToList().IndexOf(nameof(Alive));
 
     public override NodeProgram Program { get; } = new RaftServiceProgram();
 
-    public override ReplicationProtocol Family => ReplicationProtocol.Raft;
-
     public override string DeploymentFile => "raft.deploy";
-
-    public override bool HasByzantineClients => false;
 
     public override object Application(IReplicatedState? state, DivergenceDetector? replies) =>
         new Externs(state, replies);
 
-    public override NodeCall Submit(PagedValue op) => new("submit", [new PagedOp(op)]);
-
-    public override (PagedValue Op, PagedValue Result) Done(NodeCall output) =>
-        (((PagedOp)output.Arguments[0]).Value, ((PagedResult)output.Arguments[1]).Value);
-
-    public override int MaxByzantine(int replicas) => 0;
-
-    public override int Witnesses(int replicas) => (replicas / 2) + 1;
-
     public override Principal? FollowedBy(WireStatement statement) =>
         statement.RecordType == AliveType ? statement.Verifiers.First() : null;
-
-    public override long TermOf(NodeCore core) =>
-        ((ValueSeq<Entry>)core.Value("log")!).LastOrDefault()?.Term ?? (long)core.Value("baseTerm")!;
 
     public override string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas, Principal? followed) =>
         ((ReplicaCore)core).Status switch
@@ -45,39 +29,27 @@ internal sealed class RaftProtocol : ServiceProtocol
             _ => null,
         };
 
-    // A follower learns of a commit only from the leader's next message.
-    protected override IEnumerable<(Principal, long, PagedValue)> RequestsAfter(
-        long applied,
-        NodeCore core,
-        int replicas
-    ) =>
-        from entry in ((ValueSeq<Entry>)core.Value("log")!).Skip((int)(applied - (long)core.Value("base")!))
-        where entry.Request.IsSome
-        let request = entry.Request.Value
-        select (request.Client, request.Stamp, ((PagedOp)request.Op).Value);
+    protected override IPaged AsOp(PagedValue value) => new PagedOp(value);
 
-    private sealed record PagedOp(PagedValue Value) : Op;
+    protected override (long, LoggedRequest?) Unpack(Entry entry) =>
+        (entry.Term, entry.Request.IsSome ? Logged(entry.Request.Value) : null);
 
-    private sealed record PagedResult(PagedValue Value) : Result;
+    private static LoggedRequest Logged(Request request) => new(request.Client, request.Stamp, (IPaged)request.Op);
 
-    private sealed record PagedState(PagedValue Value) : AppState;
+    private sealed record PagedOp(PagedValue Value) : Op, IPaged;
+
+    private sealed record PagedResult(PagedValue Value) : Result, IPaged;
+
+    private sealed record PagedState(PagedValue Value) : AppState, IPaged;
 
     private sealed class Externs(IReplicatedState? state, DivergenceDetector? replies)
-        : IRaftServiceExterns,
-            IRaftServiceFormats
-    {
-        public Format<Op> Op { get; } = Format<Op>(op => ((PagedOp)op).Value, value => new PagedOp(value));
-
-        public Format<Result> Result { get; } =
-            Format<Result>(result => ((PagedResult)result).Value, value => new PagedResult(value), replies);
-
-        public Format<AppState> AppState { get; } =
-            Format<AppState>(s => ((PagedState)s).Value, value => new PagedState(value));
-
-        public Result Execute(Principal c, Op op) => new PagedResult(state!.Execute(c.Name, ((PagedOp)op).Value));
-
-        public AppState Snapshot() => new PagedState(state?.Snapshot() ?? new([]));
-
-        public void Restore(AppState s) => state?.Restore(((PagedState)s).Value);
-    }
+        : PagedExterns<Op, Result, AppState>(
+            state,
+            replies,
+            v => new PagedOp(v),
+            v => new PagedResult(v),
+            v => new PagedState(v)
+        ),
+            IRaftServiceExterns,
+            IRaftServiceFormats;
 }

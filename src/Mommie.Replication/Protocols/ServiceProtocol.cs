@@ -1,11 +1,13 @@
 using Mommie.Replication.Execution;
-using Mommie.Replication.Messages;
 using Mommie.Runtime;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Protocols;
+
+/// <summary>A RECORD Request in a replica's log.</summary>
+internal sealed record LoggedRequest(Principal Client, long Stamp, IPaged Op);
 
 /// <summary>Connects the library to the generated code of a service program, whose three opaque types are all paged values.</summary>
 internal abstract class ServiceProtocol
@@ -71,9 +73,10 @@ internal abstract class ServiceProtocol
     /// <param name="replies">At a client, what is shown the outcome in every reply.</param>
     public abstract object Application(IReplicatedState? state, DivergenceDetector? replies);
 
-    public abstract NodeCall Submit(PagedValue op);
+    public NodeCall Submit(PagedValue op) => new("submit", [AsOp(op)]);
 
-    public abstract (PagedValue Op, PagedValue Result) Done(NodeCall output);
+    public static (PagedValue Op, PagedValue Result) Done(NodeCall output) =>
+        (((IPaged)output.Arguments[0]).Value, ((IPaged)output.Arguments[1]).Value);
 
     /// <summary>How many of so many replicas may be Byzantine.</summary>
     public abstract int MaxByzantine(int replicas);
@@ -116,36 +119,15 @@ internal abstract class ServiceProtocol
             if (stamp > last[client])
             {
                 last[client] = stamp;
-                yield return (client.Name, op);
+                yield return (client.Name, op.Value);
             }
         }
     }
 
-    protected abstract IEnumerable<(Principal Client, long Stamp, PagedValue Op)> RequestsAfter(
-        long applied,
-        NodeCore core,
-        int replicas
-    );
+    /// <summary>Makes a value of the program's TYPE Op.</summary>
+    protected abstract IPaged AsOp(PagedValue value);
 
-    protected static Format<T> Format<T>(
-        Func<T, PagedValue> unwrap,
-        Func<PagedValue, T> wrap,
-        DivergenceDetector? replies = null
-    )
-        where T : class =>
-        Formats.Paged(
-            unwrap,
-            value =>
-            {
-                if (replies is not null && AnswerBatch.OutcomeOf(value) is { } outcome)
-                {
-                    replies.Observe(outcome);
-                }
-
-                return wrap(value);
-            },
-            _ => null
-        );
+    protected abstract IEnumerable<LoggedRequest> RequestsAfter(long applied, NodeCore core, int replicas);
 
     private static IReadOnlyList<string> Members(Plan plan, string set) =>
         plan.Roles.Single(role => role.Set == set).Members;
