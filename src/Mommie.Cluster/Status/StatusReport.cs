@@ -48,6 +48,9 @@ internal sealed record NodeFinding(
     /// <summary>The revision of <c>plan.json</c>, which the next start will run; null if that cannot be read.</summary>
     internal int? RevisionOnDisk { get; init; }
 
+    /// <summary>Whether the directory serves only as a caller's credential: no node has ever been started from it.</summary>
+    internal bool IsCredential { get; init; }
+
     /// <summary>The last position that it has executed; null if it does not say.</summary>
     internal long? Applied =>
         Report?.Figures?.Progress.TryGetValue("applied", out var applied) == true ? applied : null;

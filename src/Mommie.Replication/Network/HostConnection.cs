@@ -26,13 +26,19 @@ internal abstract class HostConnection(string pin) : IDisposable
     /// <param name="address">Where the host listens.</param>
     /// <param name="serverName">The tag of an epoch, or <see cref="FrontDoor.Standby"/>.</param>
     /// <param name="cancellation">Ends the attempt.</param>
+    public static Task<HostConnection> OpenAsync(string address, string serverName, CancellationToken cancellation) =>
+        OpenAsync(address, serverName, ConnectTime, cancellation);
+
+    /// <summary>The same, waiting as long as <paramref name="patience"/> if that is longer than usual.</summary>
     public static async Task<HostConnection> OpenAsync(
         string address,
         string serverName,
+        TimeSpan patience,
         CancellationToken cancellation
     )
     {
-        using var deadline = new Deadline(ConnectTime, cancellation);
+        var limit = patience > ConnectTime ? patience : ConnectTime;
+        using var deadline = new Deadline(limit, cancellation);
         Stream? stream = null;
         try
         {
@@ -43,7 +49,7 @@ internal abstract class HostConnection(string pin) : IDisposable
         }
         catch (OperationCanceledException e) when (!cancellation.IsCancellationRequested)
         {
-            throw new IOException($"no answer within {ConnectTime.TotalSeconds} s", e);
+            throw new IOException($"no answer within {limit.TotalSeconds} s", e);
         }
         finally
         {

@@ -26,7 +26,7 @@ internal sealed record MemberFinding(
 /// <param name="Members">One finding for each member of its last epoch.</param>
 internal sealed record Survey(Chain Chain, IReadOnlyList<MemberFinding> Members)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan UsualPatience = TimeSpan.FromSeconds(3);
 
     public IEnumerable<HostReport> Reports => Members.Select(member => member.Report).OfType<HostReport>();
 
@@ -40,15 +40,24 @@ internal sealed record Survey(Chain Chain, IReadOnlyList<MemberFinding> Members)
     public HostReport? Latest =>
         Reports.OrderByDescending(report => report.Position).ElementAtOrDefault(Chain.Head.Witnesses - 1);
 
+    public static Task<Survey> TakeAsync(CallerDirectory caller, Chain chain, CancellationToken cancellation) =>
+        TakeAsync(caller, chain, UsualPatience, cancellation);
+
     /// <param name="caller">The credential.</param>
     /// <param name="chain">The chain so far. Hosts that know a longer one extend it.</param>
+    /// <param name="patience">How long each host has to answer.</param>
     /// <param name="cancellation">Ends the wait.</param>
-    public static async Task<Survey> TakeAsync(CallerDirectory caller, Chain chain, CancellationToken cancellation)
+    public static async Task<Survey> TakeAsync(
+        CallerDirectory caller,
+        Chain chain,
+        TimeSpan patience,
+        CancellationToken cancellation
+    )
     {
         while (true)
         {
             var asked = await Task.WhenAll(
-                    chain.Head.Members.Select(member => AskAsync(caller, chain, member, cancellation))
+                    chain.Head.Members.Select(member => AskAsync(caller, chain, member, patience, cancellation))
                 )
                 .NoContext();
             var longest = asked.Select(each => each.Chain).MaxBy(each => each.Links.Count)!;
@@ -112,15 +121,16 @@ internal sealed record Survey(Chain Chain, IReadOnlyList<MemberFinding> Members)
         CallerDirectory caller,
         Chain chain,
         Member member,
+        TimeSpan patience,
         CancellationToken cancellation
     )
     {
         var (epoch, address) = (chain.Head, caller.AddressOf(chain.Head, member));
         var silent = new MemberFinding(member, address, null, member.SigningKey is null ? "its seat is vacant" : null);
-        using var deadline = new Deadline(Patience, cancellation);
+        using var deadline = new Deadline(patience, cancellation);
         try
         {
-            using var host = await HostConnection.OpenAsync(address, epoch.Tag, deadline.Token).NoContext();
+            using var host = await HostConnection.OpenAsync(address, epoch.Tag, patience, deadline.Token).NoContext();
             await host.FollowAsync(() => chain.Links.Count, links => chain = chain.Extend(links), deadline.Token)
                 .NoContext();
             var answer = await AskAsync(host, Request.Report, caller, epoch, member, deadline.Token).NoContext();

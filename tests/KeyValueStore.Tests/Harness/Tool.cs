@@ -34,11 +34,23 @@ internal static class Tool
         return output;
     }
 
-    private static Process Launch(string command, string[] arguments) =>
+    /// <summary>Runs <c>mommie</c>, and returns its exit code and both of its streams.</summary>
+    public static async Task<(int Code, string Output, string Errors)> OutcomeAsync(params string[] arguments)
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        using var process = Launch("dotnet", [PathOf("mommie.dll"), .. arguments], capturesErrors: true);
+        var errors = process.StandardError.ReadToEndAsync(cancel);
+        var output = await process.StandardOutput.ReadToEndAsync(cancel);
+        await process.WaitForExitAsync(cancel);
+        return (process.ExitCode, output, await errors);
+    }
+
+    private static Process Launch(string command, string[] arguments, bool capturesErrors = false) =>
         Process.Start(
             new ProcessStartInfo(command, arguments)
             {
                 RedirectStandardOutput = true,
+                RedirectStandardError = capturesErrors,
                 WorkingDirectory = Repository.Root,
             }
         )!;

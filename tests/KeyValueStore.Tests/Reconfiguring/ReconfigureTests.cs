@@ -53,16 +53,7 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
         Assert.Equal(777_000, ServiceDirectory.Read(Path.Combine(Keys, "r1")).Plan.Timeouts["retryTimeout"]);
 
         string[] arguments = [Tool.PathOf("mommie.dll"), "status", "--service", Keys, "--format", "json"];
-        async Task<JsonNode> AskAsync() =>
-            JsonNode.Parse(await Tool.RunAsync(exitCode: 1, "dotnet", arguments))!["service"]!;
-
-        // On a busy machine a member can miss the deadline of one survey.
-        var status = await AskAsync();
-        for (var attempt = 0; attempt < 5 && (int)status["spare"]! < 0; attempt++)
-        {
-            status = await AskAsync();
-        }
-
+        var status = JsonNode.Parse(await Tool.RunAsync(exitCode: 1, "dotnet", arguments))!["service"]!;
         Assert.Equal((2, 0), ((int)status["epoch"]!, (int)status["spare"]!));
         Assert.Equal(["up", "up", "vacant"], status["members"]!.AsArray().Select(member => (string?)member!["state"]));
     }

@@ -58,7 +58,7 @@ internal static class StatusCommand
                         || (parse.GetRequiredValue(self).Length == 0 && ServiceStatus.IsOnlyCallers(root))
                     )
                     {
-                        var status = ServiceStatus.Take(root, session.Terminal.Interrupted);
+                        var status = ServiceStatus.Take(root, session.Terminal.Error, session.Terminal.Interrupted);
                         renderer.Service(status);
                         return status.Code;
                     }
@@ -67,6 +67,7 @@ internal static class StatusCommand
                         .RunAsync(NodeDirectories.At(root), [.. Arguments.Items(parse.GetRequiredValue(self))])
                         .GetAwaiter()
                         .GetResult();
+                    report = report with { Nodes = [.. report.Nodes.Select(MarkCredential)] };
                     renderer.Status(report, parse.GetValue(verbose) || report.Nodes.Count == 1);
                     return report.Code;
                 }
@@ -74,4 +75,10 @@ internal static class StatusCommand
         );
         return command;
     }
+
+    private static NodeFinding MarkCredential(NodeFinding node) =>
+        node with
+        {
+            IsCredential = node.Condition == NodeCondition.Unused && ServiceStatus.IsCredential(node.Directory),
+        };
 }

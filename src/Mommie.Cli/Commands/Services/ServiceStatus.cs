@@ -12,6 +12,8 @@ namespace Mommie.Cli.Commands;
 /// <summary>The result of <c>mommie status --service</c>.</summary>
 internal sealed record ServiceStatus(Survey Survey)
 {
+    private static readonly TimeSpan SecondPatience = TimeSpan.FromSeconds(15);
+
     internal ExitCode Code => Diagnostics.Any(d => d.Severity == Severity.Error) ? ExitCode.Refuted : ExitCode.Ok;
 
     /// <summary>How many more members may fail; negative without a quorum.</summary>
@@ -40,8 +42,13 @@ internal sealed record ServiceStatus(Survey Survey)
                 )
         );
 
+    /// <summary>Whether a directory holds a credential. It does not read the key.</summary>
+    internal static bool IsCredential(string directory) =>
+        File.Exists(Path.Combine(directory, Credential.FileName))
+        || File.Exists(Path.Combine(directory, KeyFiles.Secrets, Credential.FileName));
+
     /// <summary>Asks with an operator's credential if there is one, since that is never revoked.</summary>
-    internal static ServiceStatus Take(string root, CancellationToken stop) =>
+    internal static ServiceStatus Take(string root, TextWriter progress, CancellationToken stop) =>
         Reading(
             root,
             () =>
@@ -55,9 +62,25 @@ internal sealed record ServiceStatus(Survey Survey)
                         "it holds no credential of a service",
                         "Name a caller's or a replica's directory. A service has credentials from format 3 on."
                     );
-                return new ServiceStatus(Survey.TakeAsync(caller, caller.ReadChain(), stop).GetAwaiter().GetResult());
+                return TakeAsync(caller, progress, stop).GetAwaiter().GetResult();
             }
         );
+
+    // On a busy machine healthy members can miss one deadline, and "no quorum" invites drastic repairs.
+    private static async Task<ServiceStatus> TakeAsync(
+        CallerDirectory caller,
+        TextWriter progress,
+        CancellationToken stop
+    )
+    {
+        var first = new ServiceStatus(await Survey.TakeAsync(caller, caller.ReadChain(), stop));
+        if (first.Spare >= 0)
+            return first;
+        await progress.WriteLineAsync(
+            $"mommie: found no quorum; asking once more, and waiting up to {SecondPatience.TotalSeconds} s"
+        );
+        return new(await Survey.TakeAsync(caller, first.Survey.Chain, SecondPatience, stop));
+    }
 
     private static T Reading<T>(string root, Func<T> read)
     {

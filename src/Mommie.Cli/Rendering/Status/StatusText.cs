@@ -14,15 +14,23 @@ internal static class StatusText
     {
         var answered = report.Nodes.Select(node => node.Report).OfType<NodeReport>().ToList();
         var origins = answered.Select(r => Words.Printable($"{r.Program} under {r.Deployment}, epoch {r.Epoch}"));
-        var idle = report.Nodes.Count(report.IsIdleClient);
-        string[] clients = idle == 0 ? [] : [style.Faint($"{Words.Count(idle, "client")} not running")];
         return
         [
             .. origins.Distinct().Select(style.Strong),
             .. Nodes(report, style),
-            .. clients,
+            .. Unlisted(report).Select(style.Faint),
             .. listsPeers ? answered.SelectMany(node => Details(node, style)) : [],
         ];
+    }
+
+    private static IEnumerable<string> Unlisted(StatusReport report)
+    {
+        var idle = report.Nodes.Where(report.IsIdleClient).ToList();
+        var credentials = idle.Count(node => node.IsCredential);
+        if (idle.Count > credentials)
+            yield return $"{Words.Count(idle.Count - credentials, "client")} not running";
+        if (credentials > 0)
+            yield return $"{Words.Count(credentials, "credential")} for callers, not listed";
     }
 
     // A column that no node has a value for is left out.
