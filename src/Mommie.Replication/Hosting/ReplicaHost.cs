@@ -32,6 +32,25 @@ internal sealed record HostedApplication(
 );
 
 /// <summary>Runs one replica through all its epochs, behind one port. During a handover it runs two.</summary>
+/// <remarks>
+/// <para>The mover, the sessions of callers and peers, and the .NET host all call it concurrently. It has two locks.</para>
+/// <para>
+/// <c>gate</c> guards <c>firstAddresses</c>, the extension of <c>chain</c>, and the writing of cards, enlistments and the host's
+/// credential. A longer chain is saved before it is published, so a shorter one never overwrites it, and no epoch is erased because
+/// of a link that a crash could lose. Readers need no lock, as a chain is immutable. Nor does the mover when it sets the first
+/// chain: until then <see cref="Extend"/> does nothing.
+/// </para>
+/// <para>
+/// <c>installing</c> lets one epoch at a time be installed or erased, and is held across awaits. Two introductions of one epoch
+/// therefore start one replica, and no directory is erased while its replica is being opened. The stop takes it and keeps it, so
+/// that no replica starts afterwards. Nobody waits for it while holding <c>gate</c>.
+/// </para>
+/// <para>
+/// <c>slots</c> and <c>replicas</c> are immutable lists that are replaced atomically, under <c>installing</c> except while the host
+/// starts. Readers take no lock, and may see a slot that has no replica. Only the mover writes <c>status</c>, <c>waiting</c>,
+/// <c>current</c> and <c>warmUp</c>.
+/// </para>
+/// </remarks>
 internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
 {
     private static readonly TimeSpan TransferTimeAtStop = TimeSpan.FromMilliseconds(400);

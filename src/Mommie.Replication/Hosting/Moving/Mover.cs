@@ -114,7 +114,24 @@ internal sealed class Mover : IDisposable
     private Certificate? Find(Epoch signers, Func<Fact, bool> isWanted) =>
         Certificate.Collect(facts, signers, isWanted).MaxBy(certificate => certificate.Fact.Step);
 
-    // An epoch is erased once its successor serves, or once it can no longer be chosen.
+    // Whether this host may erase an epoch's keys and data, which cannot be undone. It must erase them in the end: a caller that
+    // has slept trusts the last epoch that it knows, so old keys that leak could forge a successor.
+    //
+    // An epoch in the chain is over once its successor has opened. The seal is not enough. The successor has loaded the state by
+    // then, but serves only after it has ordered the Sealed certificate. This host may have the only copy of that, and only the
+    // old replicas can sign another. An Opened certificate includes an honest replica that has executed and flushed the opening,
+    // so the successor's log holds both the state and the seal. If the chain has gone further, no certificate is needed: an epoch
+    // cannot seal a successor before it has opened.
+    //
+    // An epoch outside the chain is over once it can never be chosen. Silence or a timeout does not show that: the old epoch may
+    // already be sealed on this replica's word, and then the service lives on only in the proposed one. There are two proofs:
+    // - The chain has another epoch of that number, and an epoch seals only one successor.
+    // - The head certifies that it has reached the proposal's serial number, and that its successor is another, or none. So it was
+    //   not sealed for this one, since a sealed epoch keeps its successor. Nor can it be later, since EpochState.Propose accepts
+    //   only higher serial numbers.
+    //
+    // Each of these stays true once it is, so a stale chain or stale facts only delay the erasure. A host that has given up a
+    // proposed epoch may erase it sooner; EpochSlot.IsDispensableAt says when.
     private bool IsOver(EpochSlot slot)
     {
         var chain = host.Chain!;
