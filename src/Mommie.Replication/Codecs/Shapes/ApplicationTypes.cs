@@ -155,8 +155,10 @@ internal static class ApplicationTypes
                 )
         );
 
+    // This library's tests are an application, despite their name.
     private static bool IsFramework(AssemblyName name) =>
-        FrameworkPrefixes.Any(prefix => $"{name.Name}.".StartsWith(prefix, StringComparison.Ordinal));
+        name.Name != "Mommie.Replication.Tests"
+        && FrameworkPrefixes.Any(prefix => $"{name.Name}.".StartsWith(prefix, StringComparison.Ordinal));
 
     private static string KeyOf(Assembly assembly) => Convert.ToHexString(assembly.GetName().GetPublicKeyToken() ?? []);
 
