@@ -114,7 +114,7 @@ internal sealed class GateCheck(GateRun run)
         {
             foreach (var gone in entry.Models.Where(m => !observed.Names.Contains(m.Name)))
                 run.Find("MOM8106", path, $"{manifest.Path} lists a MODEL {gone.Name}, but the program has none");
-            CheckTlaList(manifest, entry, observed.Tla);
+            CheckTlaList(manifest, entry, observed.Outputs.Tla);
         }
 
         foreach (var deployment in observed.Report.Deployments)
@@ -126,10 +126,18 @@ internal sealed class GateCheck(GateRun run)
             Compare(path, manifest.Semantics, expected, deployment);
         }
 
-        if (run.ProofsOfInvariants(manifest, entry, observed.Report, generated) is { } proofs)
+        if (run.ProofsOfInvariants(manifest, entry, observed.Report, observed.Outputs) is { } proofs)
         {
             proofs.Check();
             run.Record(proofs);
+            observed.Outputs.AddInvariants(proofs);
+        }
+
+        if (observed.Report.Verdict != Verdict.Error)
+        {
+            run.Conclude(manifest, path, observed.Outputs);
+            if (manifest.KeepsHashes)
+                CheckHashes(manifest, path, entry.Hashes, observed.Outputs.Hashes);
         }
 
         if (second.Value is { } other)
@@ -175,6 +183,29 @@ internal sealed class GateCheck(GateRun run)
             fix
         );
 
+    private void CheckHashes(
+        Manifest manifest,
+        string program,
+        IReadOnlyDictionary<string, string> recorded,
+        IReadOnlyDictionary<string, string> found
+    )
+    {
+        var changed = HashChanges.Between(recorded, found);
+        if (changed.Count == 0)
+            return;
+        var message = HashChanges.Describe(changed, recorded, found);
+        // An older release generated other text, but a shortened "proved" list or a weakened claim is never excused.
+        if (manifest.Semantics < Manifest.Present && !changed.Any(HashChanges.IsInvariantProof))
+            Older(program, message);
+        else
+            run.Refuse(
+                "MOM8105",
+                program,
+                message,
+                "If you meant to change it, `mommie gate --update` records the new hashes. To see what changed, compare the output of `mommie gate --emit DIR` for both revisions."
+            );
+    }
+
     private void CheckTlaList(Manifest manifest, ProgramEntry entry, IReadOnlyList<string> tla)
     {
         // What is emitted is compared as a whole there.
@@ -216,7 +247,10 @@ internal sealed class GateCheck(GateRun run)
             run.GeneratedFiles++;
             if (run.Disk.TryRead(path) is not { } committed)
                 run.Find("MOM8106", path, "this generated file is missing");
-            else if (committed.Text == text)
+            else if (
+                committed.Text == text
+                || (manifest.KeepsHashes && TlaExample.IsEquivalent(path, committed.Text, text))
+            )
                 continue;
             else if (
                 Path.GetFileName(path) == ProofFiles.List

@@ -16,6 +16,9 @@ internal sealed class GateRun(
 {
     // The files of invariant proofs. They are not regenerated, because they depend on the solver's models.
     private readonly HashSet<string> stored = new(StringComparer.Ordinal);
+
+    // The paths of all TLA+ files so far, committed or not.
+    private readonly HashSet<string> modules = new(StringComparer.Ordinal);
     private readonly List<Regression> regressions = [];
     private int programs;
     private int deployments;
@@ -31,6 +34,9 @@ internal sealed class GateRun(
     internal IProgressDisplay Progress => progress;
 
     internal CancellationToken Cancel => cancel;
+
+    /// <summary>Where the full text of every output is written for inspection, if anywhere.</summary>
+    internal string? EmitDirectory { get; init; }
 
     internal List<string> Lines { get; } = [];
 
@@ -110,7 +116,7 @@ internal sealed class GateRun(
         Manifest manifest,
         ProgramEntry? entry,
         VerifyReport report,
-        Dictionary<string, string> generated
+        ProgramOutputs outputs
     )
     {
         if (entry is not { Proved.Count: > 0 })
@@ -125,14 +131,21 @@ internal sealed class GateRun(
         // A syntax error may hide the program's name, and must not cost it its lemmas.
         var name = report.ProgramName.Length > 0 ? report.ProgramName : Path.GetFileNameWithoutExtension(entry.File);
         var folder = Path.Combine(Proofs(manifest, root), name);
-        var proofs = new StoredProofs(disk, source, entry.Proved, folder, options => Prove(source, options));
+        var proofs = new StoredProofs(
+            disk,
+            source,
+            entry.Proved,
+            folder,
+            outputs.Keeps(InvariantCertificate.ScriptFile),
+            options => Prove(source, options)
+        );
         stored.UnionWith(proofs.Paths);
         invariants += entry.Proved.Count;
-        if (proofs.Paths.FirstOrDefault(generated.ContainsKey) is { } taken)
+        if (outputs.Files.Any(file => file.Name == InvariantCertificate.ScriptFile))
         {
             Find(
                 "MOM8004",
-                taken,
+                Path.Combine(folder, InvariantCertificate.ScriptFile),
                 "the proofs of a deployment and of the invariants share this name; rename the deployment"
             );
             return null;
@@ -189,7 +202,7 @@ internal sealed class GateRun(
             ? new HashSet<string>()
             : entry.Models.Where(m => m.Long).Select(m => m.Name).ToHashSet(StringComparer.Ordinal);
 
-    internal (VerifyReport Report, IReadOnlyList<string> Tla, IReadOnlyList<string> Names) Observe(
+    internal (VerifyReport Report, ProgramOutputs Outputs, IReadOnlyList<string> Names) Observe(
         Manifest manifest,
         TlaLayout layout,
         string file,
@@ -229,9 +242,49 @@ internal sealed class GateRun(
         if (strict)
             RefuseVacuity(report, leftOut.Count > 0);
 
-        var tla = Work.Until(cancel, () => TlaEmitter.Emit(source, []));
-        Findings.AddRange(tla.Diagnostics.Where(d => d.Severity == Severity.Error && !report.Diagnostics.Contains(d)));
-        if (tla.Files.Select(f => layout.PathOf(f.Name)).FirstOrDefault(generated.ContainsKey) is { } shared)
+        var outputs = new ProgramOutputs(manifest, entry?.Keep ?? [], generated);
+        EmitTla(manifest, layout, source, report, outputs, needsText: entry is { Keep.Count: > 0 });
+        var folder = manifest.Proofs is { } proofs ? Path.Combine(Proofs(manifest, proofs), report.ProgramName) : null;
+        string NameOf(DeploymentReport d) =>
+            Path.ChangeExtension(Path.GetRelativePath(Own(manifest.Directory), d.File), null).Replace('\\', '/');
+        outputs.AddProofs(folder, [.. report.Deployments.Select(d => (NameOf(d), d))], proofsAsFound);
+
+        Count(report);
+        foreach (var name in names.Where(leftOut.Contains))
+        {
+            left++;
+            Lines.Add($"  MODEL {name}: long, not searched");
+        }
+
+        return (report, outputs, names);
+    }
+
+    private void EmitTla(
+        Manifest manifest,
+        TlaLayout layout,
+        SourceText source,
+        VerifyReport report,
+        ProgramOutputs outputs,
+        bool needsText
+    )
+    {
+        var canonical = manifest.KeepsHashes ? Work.Until(cancel, () => TlaEmitter.EmitCanonical(source)) : null;
+        // The canonical text is all on one line, so errors are reported from the program as it is written.
+        var tla =
+            canonical is null || canonical.Diagnostics.Any(IsError) || needsText || EmitDirectory is not null
+                ? Work.Until(cancel, () => TlaEmitter.Emit(source, []))
+                : null;
+        if (tla is not null)
+        {
+            Findings.AddRange(tla.Diagnostics.Where(d => IsError(d) && !report.Diagnostics.Contains(d)));
+            outputs.AddTla(tla.Files, layout);
+        }
+
+        // If only the canonical text were refused, the modules must not go unguarded.
+        if (canonical is not null)
+            outputs.AddHashes(canonical.Diagnostics.Any(IsError) ? tla!.Files : canonical.Files);
+        var paths = (tla ?? canonical)!.Files.Select(f => layout.PathOf(f.Name)).ToList();
+        if (paths.Find(modules.Contains) is { } shared)
             Findings.Add(
                 Diagnostic.Create(
                     "MOM8004",
@@ -241,28 +294,23 @@ internal sealed class GateRun(
                     "Give the PROGRAMs different names."
                 )
             );
-        foreach (var emitted in tla.Files)
-            generated[layout.PathOf(emitted.Name)] = emitted.Text;
-        if (manifest.Proofs is { } proofs)
-        {
-            var folder = Path.Combine(Proofs(manifest, proofs), report.ProgramName);
-            var proved = report
-                .Deployments.Select(d =>
-                    (Path.ChangeExtension(Path.GetRelativePath(Own(manifest.Directory), d.File), null), d)
-                )
-                .ToList();
-            foreach (var (path, text) in ProofFiles.Of(folder, proved, proofsAsFound))
-                generated[path] = text;
-        }
+        modules.UnionWith(paths);
 
-        Count(report);
-        foreach (var name in names.Where(leftOut.Contains))
-        {
-            left++;
-            Lines.Add($"  MODEL {name}: long, not searched");
-        }
+        static bool IsError(Diagnostic diagnostic) => diagnostic.Severity == Severity.Error;
+    }
 
-        return (report, tla.Files.Select(f => layout.Listed(f.Name)).ToList(), names);
+    /// <summary>Completes a program that has no errors: counts its outputs, checks <c>keep</c>, and serves <c>--emit</c>.</summary>
+    internal void Conclude(Manifest manifest, string program, ProgramOutputs outputs)
+    {
+        GeneratedFiles += outputs.Hashes.Keys.Count(name => !outputs.Keeps(name));
+        foreach (var pattern in outputs.UnmatchedPatterns)
+            Refuse(
+                "MOM8106",
+                manifest.Path,
+                $"{Path.GetFileName(program)}: \"keep\" lists {pattern}, but the program generates no such file",
+                "Use a name from the program's \"hashes\", or remove it from \"keep\"."
+            );
+        Inspection.Write(this, program, outputs);
     }
 
     // A violation too deep for a search is looked for by walks: they hold the verdict and the property.

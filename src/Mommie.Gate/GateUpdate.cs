@@ -4,7 +4,9 @@ using Mommie.Tooling.Input;
 namespace Mommie.Gate;
 
 /// <summary><c>gate --update</c>.</summary>
-internal sealed class GateUpdate(GateRun run)
+/// <param name="run">Verifies the programs, and collects the report.</param>
+/// <param name="toHashes">Whether every manifest is to keep hashes from now on.</param>
+internal sealed class GateUpdate(GateRun run, bool toHashes)
 {
     /// <summary>Writes manifests and generated files anew from what is found now.</summary>
     internal GateReport Update()
@@ -25,12 +27,21 @@ internal sealed class GateUpdate(GateRun run)
         foreach (var folder in manifests.Keys)
             Files.ExpectWritable(Path.Combine(folder, Manifest.FileName));
         var proofFolders = new ProofFolders(run.Disk, run.Root, manifests.Values.OfType<Manifest>());
+        // A new manifest follows the others if they all keep hashes.
+        var existing = manifests.Values.OfType<Manifest>().ToList();
+        var isCustomary = existing.Count > 0 && existing.TrueForAll(m => m.KeepsHashes);
         run.UntilInterrupted(
             manifests,
             one =>
             {
                 var proofs = one.Value?.Proofs is { Length: > 0 } kept ? kept : proofFolders.Choose(one.Key);
-                var manifest = new Manifest(Path.Combine(one.Key, Manifest.FileName), proofs, [], Manifest.Present);
+                var manifest = new Manifest(
+                    Path.Combine(one.Key, Manifest.FileName),
+                    proofs,
+                    [],
+                    Manifest.Present,
+                    toHashes || (one.Value?.KeepsHashes ?? isCustomary)
+                );
                 new ManifestUpdate(run, AfterRenames(one.Value, programs[one.Key]), manifest).Apply(programs[one.Key]);
             }
         );
@@ -40,7 +51,7 @@ internal sealed class GateUpdate(GateRun run)
     private static bool HasNoProgramLeft(Manifest manifest) =>
         !manifest.Programs.Any(p => File.Exists(Path.Combine(manifest.Directory, p.File)));
 
-    // The entry of a file that is gone follows its PROGRAM, which names its first module, to a file that has none.
+    // The entry of a file that is gone follows its PROGRAM, whose name is the shortest of its modules', to a file that has none.
     private Manifest? AfterRenames(Manifest? old, IEnumerable<string> programs)
     {
         var unlisted = programs
@@ -48,11 +59,8 @@ internal sealed class GateUpdate(GateRun run)
             .ToList();
         ProgramEntry Follow(ProgramEntry entry) =>
             !File.Exists(Path.Combine(old!.Directory, entry.File))
-            && entry.Tla is [var module, ..]
-            && unlisted.FindAll(path =>
-                Verifier.ProgramName(run.Disk.Read(path)) == Path.GetFileNameWithoutExtension(module)
-            )
-                is [var renamed]
+            && entry.Modules.MinBy(module => module.Length) is { } own
+            && unlisted.FindAll(path => Verifier.ProgramName(run.Disk.Read(path)) == own) is [var renamed]
                 ? entry with
                 {
                     File = Path.GetFileName(renamed),

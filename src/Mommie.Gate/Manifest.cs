@@ -5,7 +5,14 @@ namespace Mommie.Gate;
 /// <param name="Proofs">The directory of the committed proofs, relative to the manifest; null where none are kept.</param>
 /// <param name="Programs">In the order of their files.</param>
 /// <param name="Semantics">The <see cref="Present"/> of the mommie that wrote it; 1 where it does not say.</param>
-internal sealed record Manifest(string Path, string? Proofs, IReadOnlyList<ProgramEntry> Programs, int Semantics)
+/// <param name="KeepsHashes">Whether it records a hash of each generated file instead of relying on a committed copy.</param>
+internal sealed record Manifest(
+    string Path,
+    string? Proofs,
+    IReadOnlyList<ProgramEntry> Programs,
+    int Semantics,
+    bool KeepsHashes = false
+)
 {
     /// <summary>
     /// What counts and generated texts are compared under. Raise it with every change that gives an unchanged program or
@@ -32,7 +39,19 @@ internal sealed record ProgramEntry(
     IReadOnlyList<ModelEntry> Models,
     IReadOnlyList<DeploymentEntry> Deployments,
     IReadOnlyList<string> Proved
-);
+)
+{
+    /// <summary>If the manifest keeps hashes: patterns for the outputs whose text is committed too. Set by hand.</summary>
+    internal IReadOnlyList<string> Keep { get; init; } = [];
+
+    /// <summary>If the manifest keeps hashes: the SHA-256 of each output, by its name.</summary>
+    internal IReadOnlyDictionary<string, string> Hashes { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>The names of its TLA+ files without their extensions, committed or not.</summary>
+    internal IEnumerable<string> Modules =>
+        Tla.Concat(Hashes.Keys.Where(name => Path.GetExtension(name) == ".tla"))
+            .Select(file => Path.GetFileNameWithoutExtension(file));
+}
 
 /// <summary>What is expected of a MODEL, searched to the end even when it is violated.</summary>
 /// <param name="Name">The MODEL.</param>

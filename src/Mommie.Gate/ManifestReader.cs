@@ -69,10 +69,10 @@ internal sealed class ManifestReader
     private Manifest Root(JsonElement root)
     {
         var version = Number(root, "version", "the manifest");
-        if (version is not (1 or 2 or null))
-            Error("expected version 1 or 2; this manifest was written by a later mommie");
-        if (version is 2)
-            Keys(root, "the manifest", "version", "semantics", "proofs", "programs");
+        if (version is not (1 or 2 or 3 or null))
+            Error("expected version 1, 2 or 3; this manifest was written by a later mommie");
+        if (version is 2 or 3)
+            Keys(root, "the manifest", "version", "semantics", "hashes", "proofs", "programs");
         else
             Keys(root, "the manifest", "version", "proofs", "programs");
         return new Manifest(
@@ -81,13 +81,14 @@ internal sealed class ManifestReader
                 ? RelativePath(root, "proofs", "the manifest")
                 : null,
             List(root, "programs", "the manifest", Program),
-            Semantics(root, "the manifest") ?? 1
+            Semantics(root, "the manifest") ?? 1,
+            Flag(root, "hashes", "the manifest")
         );
     }
 
     private ProgramEntry Program(JsonElement e)
     {
-        Keys(e, "a program", "file", "tla", "proved", "models", "deployments");
+        Keys(e, "a program", "file", "tla", "keep", "proved", "models", "deployments", "hashes");
         var file = RelativePath(e, "file", "a program");
         return new ProgramEntry(
             file,
@@ -95,7 +96,31 @@ internal sealed class ManifestReader
             List(e, "models", file, Model),
             List(e, "deployments", file, Deployment),
             Get(e, "proved") is null ? [] : [.. Strings(e, "proved", file).Distinct()]
-        );
+        )
+        {
+            Keep = Get(e, "keep") is null ? [] : Strings(e, "keep", file),
+            Hashes = Hashes(e, file),
+        };
+    }
+
+    private Dictionary<string, string> Hashes(JsonElement e, string file)
+    {
+        var hashes = new Dictionary<string, string>(StringComparer.Ordinal);
+        if (Get(e, "hashes") is not { } listed)
+            return hashes;
+        if (listed.ValueKind != JsonValueKind.Object)
+        {
+            Error($"{file}: expected an object under \"hashes\", found {Kind(listed)}");
+            return hashes;
+        }
+
+        foreach (var output in listed.EnumerateObject())
+        {
+            if (!hashes.TryAdd(output.Name, String(listed, output.Name, file)))
+                Error($"{file}: \"hashes\" has the key \"{output.Name}\" twice");
+        }
+
+        return hashes;
     }
 
     private ModelEntry Model(JsonElement e)

@@ -30,7 +30,7 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
         foreach (var entry in old?.Programs ?? [])
         {
             accounted.UnionWith(entry.Tla.Select(file => Path.Combine(manifest.Directory, file)));
-            programNames.UnionWith(entry.Tla.Append(entry.File).Select(file => Path.GetFileNameWithoutExtension(file)));
+            programNames.UnionWith(entry.Modules.Append(Path.GetFileNameWithoutExtension(entry.File)));
         }
 
         var recordable = programs.Select(Observe).ToList();
@@ -62,7 +62,7 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
         var file = Path.GetFileName(program);
         var deployments = DeploymentSearch.Below(run.Disk, run.Disk.Read(program)).Select(d => Relative(d.Path));
         var entry = old?.Programs.FirstOrDefault(p => p.File == file);
-        var (report, tla, names) = run.Observe(
+        var (report, outputs, names) = run.Observe(
             manifest,
             layout,
             file,
@@ -70,15 +70,6 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
             deployments,
             generated,
             proofsAsFound: false
-        );
-        entries.Add(
-            new ProgramEntry(
-                file,
-                tla,
-                [.. Models(entry, report.Models, names)],
-                [.. report.Deployments.Select(d => Expectations.Of(d, Relative(d.File)))],
-                entry?.Proved ?? []
-            )
         );
         programNames.Add(report.ProgramName);
         if (entry is not null)
@@ -93,13 +84,28 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
         run.Walk(program, entry, names);
         foreach (var missed in report.Models.SelectMany(m => m.Reachable).Where(r => r.Witness is null))
             run.Find(missed.Diagnostic.Code, program, missed.Diagnostic.Message, missed.Diagnostic.Span);
-        var isProved = ProveInvariants(entry, report);
+        var isProved = ProveInvariants(entry, report, outputs);
+        entries.Add(
+            new ProgramEntry(
+                file,
+                outputs.Tla,
+                [.. Models(entry, report.Models, names)],
+                [.. report.Deployments.Select(d => Expectations.Of(d, Relative(d.File)))],
+                entry?.Proved ?? []
+            )
+            {
+                Keep = entry?.Keep ?? [],
+                Hashes = outputs.Hashes,
+            }
+        );
+        if (report.Verdict != Verdict.Error)
+            run.Conclude(manifest, program, outputs);
         return IsDecided(program, report) && isProved && report.Verdict != Verdict.Error;
     }
 
-    private bool ProveInvariants(ProgramEntry? entry, VerifyReport report)
+    private bool ProveInvariants(ProgramEntry? entry, VerifyReport report, ProgramOutputs outputs)
     {
-        if (run.ProofsOfInvariants(manifest, entry, report, generated) is not { } proofs)
+        if (run.ProofsOfInvariants(manifest, entry, report, outputs) is not { } proofs)
             return entry is not { Proved.Count: > 0 };
         var files = proofs.Update();
         foreach (var (file, text) in files ?? [])
@@ -111,6 +117,7 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
             (files ?? []).Select(file => file.Path).Where(path => isStored || !proofs.Paths.Contains(path))
         );
         run.Record(proofs);
+        outputs.AddInvariants(proofs);
         return files is not null;
     }
 

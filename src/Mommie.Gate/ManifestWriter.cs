@@ -9,8 +9,11 @@ internal static class ManifestWriter
     internal static string Text(Manifest manifest) =>
         JsonText.Object(json =>
         {
-            json.WriteNumber("version", 2);
+            // A manifest that keeps text stays readable for the releases that know no hashes.
+            json.WriteNumber("version", manifest.KeepsHashes ? 3 : 2);
             json.WriteNumber("semantics", manifest.Semantics);
+            if (manifest.KeepsHashes)
+                json.WriteBoolean("hashes", true);
             if (manifest.Proofs is not null)
                 json.WriteString("proofs", manifest.Proofs);
             json.WriteStartArray("programs");
@@ -24,6 +27,8 @@ internal static class ManifestWriter
         json.WriteStartObject();
         json.WriteString("file", program.File);
         Strings(json, "tla", program.Tla);
+        if (program.Keep.Count > 0)
+            Strings(json, "keep", program.Keep);
         if (program.Proved.Count > 0)
             Strings(json, "proved", program.Proved);
         json.WriteStartArray("models");
@@ -70,6 +75,14 @@ internal static class ManifestWriter
         }
 
         json.WriteEndArray();
+        if (program.Hashes.Count > 0)
+        {
+            json.WriteStartObject("hashes");
+            foreach (var (name, hash) in program.Hashes)
+                json.WriteString(name, hash);
+            json.WriteEndObject();
+        }
+
         json.WriteEndObject();
     }
 

@@ -41,35 +41,26 @@ internal static class ProofFiles
         "HANDSHAKE",
     ];
 
-    /// <summary>The paths and texts of what proves a program's deployments.</summary>
-    /// <param name="folder">Where the program's proofs are kept.</param>
-    /// <param name="deployments">What was proved, each with its path from there without an extension.</param>
-    /// <param name="asFound">Whether a deployment that has a directory of its own there keeps it.</param>
-    internal static IEnumerable<(string Path, string Text)> Of(
-        string folder,
+    /// <summary>The files that prove a program's deployments, named by their paths from the folder of its proofs.</summary>
+    /// <param name="deployments">What was proved, each with its path from that folder without an extension.</param>
+    /// <param name="existing">That folder, if a deployment that has a directory of its own there keeps it.</param>
+    internal static IEnumerable<EmittedFile> Of(
         IReadOnlyList<(string Name, DeploymentReport Report)> deployments,
-        bool asFound
+        string? existing
     )
     {
         var listed = new JsonArray();
         var own = new JsonObject();
         foreach (var (name, report) in deployments)
         {
-            var path = Path.Combine(folder, name);
-            if (asFound && File.Exists(Path.Combine(path, List)) && !File.Exists(path + ".smt2"))
+            if (existing is not null && HasDirectory(Path.Combine(existing, name)))
             {
                 foreach (var file in report.Certificate)
-                    yield return (Path.Combine(path, file.Name), file.Text);
+                    yield return new(Path.Combine(name, file.Name), file.Text);
             }
-            else if (report.Certificate.FirstOrDefault(f => f.Name == List) is { } list)
+            else if (Obligations(report) is var (found, all))
             {
-                var found = JsonNode.Parse(list.Text)!.AsObject();
-                var all = found["obligations"]!
-                    .AsArray()
-                    .Select(o => o!.AsObject())
-                    .OrderBy(o => Codes.IndexOf((string)o["code"]!))
-                    .ToList();
-                yield return (path + ".smt2", Joined(found, all, report.Certificate));
+                yield return new(name + ".smt2", Joined(found, all, report.Certificate));
                 foreach (var field in new[] { "program", "solver", "solverVersion" })
                     own[field] ??= (string?)found[field];
                 listed.Add(Entry(name, found, all));
@@ -79,7 +70,36 @@ internal static class ProofFiles
         if (listed.Count == 0)
             yield break;
         own["deployments"] = listed;
-        yield return (Path.Combine(folder, List), own.ToJsonString(Layout) + "\n");
+        yield return new(List, own.ToJsonString(Layout) + "\n");
+    }
+
+    /// <summary>
+    /// For each deployment, its script and the verdict of each obligation. Cores and the assumptions in them are left out: a
+    /// solver chooses among several, and a hash must not depend on its version.
+    /// </summary>
+    internal static IEnumerable<EmittedFile> Canonical(
+        IReadOnlyList<(string Name, DeploymentReport Report)> deployments
+    )
+    {
+        foreach (var (name, report) in deployments)
+        {
+            if (Obligations(report) is not var (found, all))
+                continue;
+            var verdicts = all.Select(o => $"{o["id"]} {o["site"]} {o["about"]} {o["verdict"]} {TextOf(o)}\n");
+            yield return new(name + ".smt2", Joined(found, all, report.Certificate) + string.Concat(verdicts));
+        }
+    }
+
+    private static bool HasDirectory(string path) =>
+        File.Exists(Path.Combine(path, List)) && !File.Exists(path + ".smt2");
+
+    private static (JsonObject Found, List<JsonObject> All)? Obligations(DeploymentReport report)
+    {
+        if (report.Certificate.FirstOrDefault(f => f.Name == List) is not { } list)
+            return null;
+        var found = JsonNode.Parse(list.Text)!.AsObject();
+        var all = found["obligations"]!.AsArray().Select(o => o!.AsObject());
+        return (found, [.. all.OrderBy(o => Codes.IndexOf((string)o["code"]!))]);
     }
 
     private static string TextOf(JsonObject obligation) =>

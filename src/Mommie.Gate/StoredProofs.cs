@@ -8,12 +8,14 @@ namespace Mommie.Gate;
 /// <param name="program">The program; it has no errors.</param>
 /// <param name="invariants">The invariants that the manifest lists as proved.</param>
 /// <param name="folder">Where the program's proofs are kept.</param>
+/// <param name="keepsScript">Whether the solver's script is committed. Inferred lemmas always are.</param>
 /// <param name="prove">Runs the prover on the program.</param>
 internal sealed class StoredProofs(
     Files disk,
     SourceText program,
     IReadOnlyList<string> invariants,
     string folder,
+    bool keepsScript,
     Func<ProveOptions, VerifyReport> prove
 )
 {
@@ -34,7 +36,20 @@ internal sealed class StoredProofs(
     internal IReadOnlyList<string> Lines => lines;
 
     /// <summary>The files that hold the proofs.</summary>
-    internal IReadOnlyList<string> Paths => written is null ? [LemmaPath, ScriptPath] : [ScriptPath];
+    internal IReadOnlyList<string> Paths =>
+        (written is null, keepsScript) switch
+        {
+            (true, true) => [LemmaPath, ScriptPath],
+            (true, false) => [LemmaPath],
+            (false, true) => [ScriptPath],
+            (false, false) => [],
+        };
+
+    /// <summary>The script of the last proof; null until <see cref="Check"/> or <see cref="Update"/> has found one.</summary>
+    internal EmittedFile? Script { get; private set; }
+
+    /// <summary>What that proof was about and rested on, without layout and comments.</summary>
+    internal string Inputs { get; private set; } = "";
 
     private string LemmaPath => Path.Combine(folder, InvariantCertificate.LemmaFile);
 
@@ -58,6 +73,7 @@ internal sealed class StoredProofs(
         if (Lemmas() is not { } lemmas)
             return;
         var report = Prove(lemmas, infers: false);
+        Remember(report, lemmas);
         Record(
             report,
             claim =>
@@ -73,7 +89,7 @@ internal sealed class StoredProofs(
                         $"Fix the program or its proof; `mommie prove {program.Path} --invariant {claim.Invariant}` also looks for a run that violates it."
                     )
         );
-        if (IsProved(report) && File.Exists(ScriptPath) && !IsScriptCurrent(lemmas))
+        if (IsProved(report) && keepsScript && File.Exists(ScriptPath) && !IsScriptCurrent(lemmas))
             Fail(
                 "MOM8105",
                 SourceSpan.WholeFile(ScriptPath),
@@ -110,6 +126,7 @@ internal sealed class StoredProofs(
         );
         if (!IsProved(report) || lemmas is null)
             return null;
+        Remember(report, lemmas);
         return
         [
             .. written is null
@@ -123,6 +140,12 @@ internal sealed class StoredProofs(
 
     private static bool IsProved(VerifyReport report) =>
         report.Induction is { } induction && induction.Invariants.All(c => c.Verdict == ProofVerdict.Proved);
+
+    private void Remember(VerifyReport report, string lemmas)
+    {
+        Script = report.Induction?.Certificate.FirstOrDefault(f => f.Name == InvariantCertificate.ScriptFile);
+        Inputs = InvariantCertificate.Inputs(program, invariants, lemmas);
+    }
 
     private string? Lemmas() =>
         written is null ? disk.TryRead(LemmaPath)?.Text : InvariantCertificate.LemmasOf(written);

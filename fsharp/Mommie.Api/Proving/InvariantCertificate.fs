@@ -101,3 +101,15 @@ type InvariantCertificate =
         match (Load.program source).Written, script.Split('\n', 2) with
         | Some program, [| first; rest |] -> first.TrimEnd '\r' = fingerprint program proved lemmas rest
         | _ -> false
+
+    /// What a proof of these invariants is about and rests on, whatever the layout and the comments of the three texts.
+    static member Inputs(source: SourceText, proved: IReadOnlyList<string>, lemmas: string) : string =
+        let significant =
+            lemmas.Split '\n'
+            |> Seq.filter (fun line -> not (line.TrimStart().StartsWith ';'))
+            |> String.concat "\n"
+            |> Convert.withoutDocComments
+
+        match (Load.program source).Written with
+        | Some program -> fingerprint program proved significant ""
+        | None -> ""

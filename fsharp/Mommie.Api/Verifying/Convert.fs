@@ -339,3 +339,10 @@ let model
                     (recording |> Option.map TraceFile.write |> Option.defaultValue "")
             | None -> null
     }
+
+/// A printed program or proof file on one line. The printer puts doc comments on lines of their own, and drops all others.
+let withoutDocComments (printed: string) : string =
+    printed.Split '\n'
+    |> Seq.map _.Trim()
+    |> Seq.filter (fun line -> line <> "" && not (line.StartsWith("///", System.StringComparison.Ordinal)))
+    |> String.concat " "

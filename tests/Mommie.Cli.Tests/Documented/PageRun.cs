@@ -36,7 +36,7 @@ internal sealed class PageRun : IDisposable
     {
         var words = Words.Of(command);
         Assert.False(
-            words.Contains("--update") && words[1] != "keys",
+            words.Contains("--update") && words[1] != "keys" && !NamesOwnDirectory(words),
             $"{command} writes files of the clone: say beside it that it is not run"
         );
         // `node` is ended by a signal, and `new` makes a folder where it is.
@@ -54,9 +54,18 @@ internal sealed class PageRun : IDisposable
 
     public void Dispose() => place.Dispose();
 
+    private bool NamesOwnDirectory(IReadOnlyList<string> words) =>
+        words is [_, "gate", var directory, ..]
+        && directory.All(char.IsAsciiLetter)
+        && !OfTheClone.Contains(directory)
+        && Directory.Exists(place.PathOf(directory));
+
     private bool IsAPath(string before, string word) =>
         !word.StartsWith('-')
-        && (before is "-o" or "--html" or "--trace" or "--proofs" or "--plan" || Path.Exists(place.PathOf(word)));
+        && (
+            before is "-o" or "--html" or "--trace" or "--proofs" or "--plan" or "--emit"
+            || Path.Exists(place.PathOf(word))
+        );
 
     // In this process, where the tool is warm. It stays in the directory of the tests, so paths are whole.
     private (int Code, string Output) Run(string[] words)

@@ -5,7 +5,7 @@ using YamlDotNet.RepresentationModel;
 
 namespace Mommie.Cli.Tests.Documented;
 
-/// <summary>The CI workflow that docs/installing.md shows.</summary>
+/// <summary>The CI workflow that docs/gate.md shows.</summary>
 public sealed partial class WorkflowPageTests : IDisposable
 {
     private readonly Scratch scratch = new();
@@ -14,7 +14,7 @@ public sealed partial class WorkflowPageTests : IDisposable
 
     public WorkflowPageTests()
     {
-        var page = File.ReadAllText(Repository.PathOf("docs", "installing.md"));
+        var page = File.ReadAllText(Repository.PathOf("docs", "gate.md"));
         var yaml = new YamlStream();
         yaml.Load(new StringReader(Workflow().Match(page).Groups["text"].Value));
         var job = (YamlMappingNode)yaml.Documents.Single().RootNode["jobs"]["gate"];

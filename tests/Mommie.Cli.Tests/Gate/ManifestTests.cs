@@ -57,7 +57,7 @@ public sealed class ManifestTests
     [InlineData("{", "expected JSON")]
     [InlineData("[]", "expected an object for the manifest, found a list")]
     [InlineData("{}", "expected a list under \"programs\", found nothing")]
-    [InlineData("{ \"version\": 3, \"programs\": [] }", "expected version 1 or 2")]
+    [InlineData("{ \"version\": 4, \"programs\": [] }", "expected version 1, 2 or 3")]
     [InlineData("{ \"version\": 1, \"semantics\": 1, \"programs\": [] }", "the manifest has no key \"semantics\"")]
     [InlineData("{ \"version\": 2, \"semantics\": 99, \"programs\": [] }", "a later mommie writes larger ones")]
     [InlineData("{ \"version\": 2, \"semantics\": \"2\", \"programs\": [] }", "found \"2\"")]

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Mommie.Cli.Rendering;
 using Mommie.Gate;
+using Mommie.Tooling.Input;
 
 namespace Mommie.Cli.Commands;
 
@@ -22,6 +23,15 @@ internal static class GateCommand
         {
             Description = "Regenerate the manifests, TLA+ and proofs, and report what changed",
         };
+        var hashes = new Option<bool>("--hashes")
+        {
+            Description = "With --update: keep hashes in the manifests from now on, instead of committing TLA+ and SMT",
+        };
+        var emit = new Option<string>("--emit")
+        {
+            Description = "Also write the full TLA+ and SMT of every program to this directory",
+            HelpName = "DIR",
+        };
         var searchLong = new Option<bool>("--long")
         {
             Description = "Also check the MODELs that a manifest marks as long",
@@ -35,15 +45,23 @@ internal static class GateCommand
         {
             directory,
             update,
+            hashes,
+            emit,
             searchLong,
             strict,
             solver,
         };
+        command.Validators.Add(result =>
+        {
+            if (result.GetValue(hashes) && !result.GetValue(update))
+                result.AddError("--hashes changes the manifests, so it needs --update");
+        });
         command.SetAction(parse =>
             session.Run(
                 parse,
                 renderer =>
                 {
+                    Files.ExpectWritableDirectory(parse.GetValue(emit));
                     GateReport report;
                     using (var progress = new ProgressLine(session.Terminal))
                     {
@@ -55,8 +73,13 @@ internal static class GateCommand
                             parse.GetValue(strict),
                             progress,
                             session.Terminal.Interrupted
-                        );
-                        report = parse.GetValue(update) ? new GateUpdate(gate).Update() : new GateCheck(gate).Check();
+                        )
+                        {
+                            EmitDirectory = parse.GetValue(emit),
+                        };
+                        report = parse.GetValue(update)
+                            ? new GateUpdate(gate, parse.GetValue(hashes)).Update()
+                            : new GateCheck(gate).Check();
                     }
 
                     renderer.Gate(report);
