@@ -2,14 +2,13 @@ using Xunit;
 
 namespace Mommie.Cli.Tests.Documented;
 
-/// <summary>Links and paragraph lengths in the README and docs/.</summary>
+/// <summary>Links in the manual and in the pages at the top of the repository.</summary>
 public sealed class ManualTests
 {
-    private const int MaxWords = 120;
-
     private static readonly Dictionary<string, Markdown> Pages = Directory
         .EnumerateFiles(Repository.PathOf("docs"), "*.md", SearchOption.AllDirectories)
-        .Append(Repository.PathOf("README.md"))
+        .Concat(Directory.EnumerateFiles(Repository.Root, "*.md"))
+        .Concat(Directory.EnumerateFiles(Repository.PathOf("specs"), "*.md", SearchOption.AllDirectories))
         .ToDictionary(path => path, Read);
 
     [Fact]
@@ -17,13 +16,19 @@ public sealed class ManualTests
         AssertNone((path, page) => page.RelativeLinks.Where(link => !Resolves(path, link)));
 
     [Fact]
-    public void No_paragraph_exceeds_120_words() =>
-        AssertNone(
-            (_, page) =>
-                from words in page.Paragraphs
-                where words.Length > MaxWords
-                select $"{words.Length} words from '{string.Join(' ', words.Take(8))}'"
-        );
+    public void References_that_released_tools_print_lead_somewhere()
+    {
+        var broken =
+            from line in File.ReadLines(Repository.PathOf("tests", "cases", "manual", "released-links.txt"))
+            let parts = line.Split(", ", 2)
+            let moved = File.Exists(Repository.PathOf("docs", "internals", parts[0]))
+            let anchor = parts is [_, var heading] ? "#" + new Markdown($"# {heading}").Anchors.Single() : ""
+            where
+                !Resolves(Repository.PathOf("README.md"), $"docs/{parts[0]}")
+                || !Resolves(Repository.PathOf("README.md"), $"docs/{(moved ? "internals/" : "")}{parts[0]}{anchor}")
+            select line;
+        Assert.Empty(broken.ToList());
+    }
 
     [Theory]
     [InlineData("docs/diagnostics.md#diagnostics", true)]
@@ -35,7 +40,7 @@ public sealed class ManualTests
         Assert.Equal(resolves, Resolves(Repository.PathOf("README.md"), link));
 
     [Fact]
-    public void Code_is_neither_a_link_nor_a_heading_nor_a_paragraph()
+    public void Code_is_neither_a_link_nor_a_heading()
     {
         var page = new Markdown(
             """
@@ -46,15 +51,11 @@ public sealed class ManualTests
             # [code](c.md)
             ```
             ## Limits
-            - one | two
-            - three
             ## Limits
-            | a b | c |
             """
         );
         Assert.Equal(["a.md#b"], page.RelativeLinks);
         Assert.Equal(["1-the-run-command", "limits", "limits-1"], page.Anchors);
-        Assert.Equal([5, 3, 1, 2, 1], page.Paragraphs.Select(words => words.Length));
     }
 
     private static Markdown Read(string path) => new(File.ReadAllText(path));

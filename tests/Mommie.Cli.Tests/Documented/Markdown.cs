@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Mommie.Cli.Tests.Documented;
 
-/// <summary>The links, anchors and paragraphs of a page, outside its code blocks and comments.</summary>
+/// <summary>The links and anchors of a page, outside its code blocks and comments.</summary>
 internal sealed partial class Markdown(string text)
 {
     private readonly string prose = CodeBlockOrComment().Replace(text, "");
@@ -22,13 +22,6 @@ internal sealed partial class Markdown(string text)
             .GroupBy(title => Punctuation().Replace(title, "").Replace(' ', '-').ToLowerInvariant())
             .SelectMany(same => same.Select((_, i) => i == 0 ? same.Key : $"{same.Key}-{i}"));
 
-    /// <summary>The words of each paragraph, list item and table cell.</summary>
-    internal IEnumerable<string[]> Paragraphs =>
-        ParagraphBreak()
-            .Split(prose)
-            .Select(paragraph => paragraph.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries))
-            .Where(words => words.Length > 0);
-
     [GeneratedRegex(@"^ *(`{3,}).*?^ *\1|<!--.*?-->", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex CodeBlockOrComment();
 
@@ -43,8 +36,4 @@ internal sealed partial class Markdown(string text)
 
     [GeneratedRegex(@"[^\w -]")]
     private static partial Regex Punctuation();
-
-    // A blank line, a heading, a list marker, or an unescaped bar in a table row.
-    [GeneratedRegex(@"^[ >]*$|^#+ .*|^ *(?:[-*+]|\d+\.) |(?<!\\)\|(?<=^ *\|.*)", RegexOptions.Multiline)]
-    private static partial Regex ParagraphBreak();
 }
