@@ -12,7 +12,7 @@ usage() {
 Usage: ./test.sh [--long] [--update] [NAME [RUNNER_OPTION...]]
        ./test.sh --shard SHARD [RUNNER_OPTION...]
 
-Builds, checks formatting, lints and runs the quick tier of every test project.
+Builds the solution and runs the quick tier of every test project. .ci/run also lints, and runs the gate.
 
   NAME           Only build and run the test projects whose names contain NAME
   RUNNER_OPTION  For example --filter-method '*quorum*', --output detailed or --list-tests
@@ -31,15 +31,16 @@ The last line is 'N passed, N failed', plus ', N skipped' if any were. See docs/
 EOF
 }
 
-only='' runner_options=()
+only='' shard='' runner_options=()
 if [ "${1:-}" = --shard ]; then
     only=$(shard_project "${2:-}")
     [ -n "$only" ] || { echo "test.sh: no shard is named '${2:-}'; ./test.sh --help lists them" >&2; exit 2; }
     mapfile -t runner_options < <(shard_filter "$2")
     runner_options+=(--timeout 25m)
     # Tests that run clusters of processes disturb each other.
-    [ "$only" != KeyValueStore.Tests ] || runner_options+=(--max-threads 1)
+    [ "$only" != Mommie.Replication.Tests ] || runner_options+=(--max-threads 1)
     export MOMMIE_LONG=1
+    shard=$2
     shift 2
 fi
 for argument in "$@"; do
@@ -63,7 +64,7 @@ done
 passed=0 failed=0 skipped=0 ticker=''
 declare -A background=()
 scratch=$(mktemp -d) || exit 70
-log=$scratch/log failures=$scratch/failures skips=$scratch/skips
+log=$scratch/log failures=$scratch/failures skips=$scratch/skips durations=$scratch/durations
 trap 'kill $ticker "${background[@]}" 2>/dev/null; rm -rf "$scratch"' EXIT
 
 fail() {
@@ -73,6 +74,7 @@ fail() {
 }
 
 finish() {
+    [ ! -s "$durations" ] || { echo "== Slowest tests"; sort -rn "$durations" | head -n 10 | cut -c 1-160; }
     [ ! -s "$skips" ] || { echo "== Skipped"; cat "$skips"; }
     [ ! -s "$failures" ] || { echo "== Failed"; cat "$failures"; }
     echo "== Total: $SECONDS s"
@@ -139,35 +141,33 @@ collect() {
     return "$status"
 }
 
-# The F# projects compile one after another, which leaves a core free.
-start_static_checks() {
-    short_lived start_background fantomas dotnet fantomas --check fsharp tests
-    short_lived start_background csharpier dotnet csharpier check .
-    start_background lint scripts/lint.sh
-}
-
-check_formatting() {
-    collect fantomas || { cat "$log"; fail "F# formatting; fix it with 'dotnet fantomas fsharp tests'"; }
-    collect csharpier || { cat "$log"; fail "C# formatting; fix it with 'dotnet csharpier format .'"; }
-}
-
-lint() {
-    collect lint || fail "lint; scripts/lint.sh repeats the findings"
-    cat "$log"
-    sed -n 's/^skipped //p' "$log" >>"$skips"
-}
-
-# The runner's output without the skipped tests, which are summarized at the end.
-hide_skipped() {
+# The runner's output without the tests that are summarized at the end: skipped ones, and passed ones unless runner
+# options were given.
+hide_summarized() {
     local line hidden=false
     while IFS= read -r line; do
         case $line in
         'skipped '*) hidden=true ;;
-        ' '*) ;;
+        'passed '*) [ ${#runner_options[@]} = 0 ] && hidden=true || hidden=false ;;
+        ' '* | '') ;;
         *) hidden=false ;;
         esac
         $hidden || printf '%s\n' "$line"
     done
+}
+
+# Turns each 'passed NAME (1m 2s 345ms)' of the log into seconds and the name.
+test_durations() {
+    awk -v project="$1" '
+        /^(passed|failed) / && match($0, / \([0-9hms ]+\)$/) {
+            name = substr($0, 8, RSTART - 8)
+            if (index(name, project ".") == 1) name = substr(name, length(project) + 2)
+            seconds = 0
+            for (i = split(substr($0, RSTART + 2, RLENGTH - 3), parts, " "); i > 0; i--)
+                seconds += parts[i] * (parts[i] ~ /ms/ ? 0.001 : parts[i] ~ /h/ ? 3600 : parts[i] ~ /m/ ? 60 : 1)
+            printf "%6.1f s  %s: %s\n", seconds, project, name
+        }
+    ' "$log"
 }
 
 skip_reasons() {
@@ -187,27 +187,29 @@ runner_of() { echo "tests/$1/bin/Release/net10.0/$1"; }
 
 # Two projects mostly wait for timers, so a CPU-bound one runs beside them at low priority. After the CLI's tests,
 # another fills the core that the remaining projects leave idle.
-waiting_projects='KeyValueStore|Hosting'
-declare -A companions=([KeyValueStore.Tests]=Mommie.Checking.Tests [Mommie.Core.Tests]=Mommie.Proof.Tests)
+waiting_projects='Replication|Hosting'
+declare -A companions=([Mommie.Replication.Tests]=Mommie.Checking.Tests [Mommie.Core.Tests]=Mommie.Proof.Tests)
 
 start_companion() {
     local name=${companions[$1]:-}
-    [ -z "$name" ] || start_background "$name" "$(runner_of "$name")" --progress off --no-ansi
+    [ -z "$name" ] || start_background "$name" "$(runner_of "$name")" --progress off --no-ansi --output detailed
 }
 
 run_tests() {
-    local name=$1 runner status ran discovered fault
+    local name=$1 runner status ran discovered fault options=(--output detailed)
     runner=$(runner_of "$name")
     if [ -n "${background[$name]:-}" ]; then
         collect "$name"
         status=$?
-        hide_skipped <"$log"
+        hide_summarized <"$log"
     else
-        "$runner" --progress off --no-ansi ${runner_options[@]+"${runner_options[@]}"} </dev/null 2>&1 | tee "$log" | hide_skipped
+        [ ${#runner_options[@]} = 0 ] || options=("${runner_options[@]}")
+        "$runner" --progress off --no-ansi "${options[@]}" </dev/null 2>&1 | tee "$log" | hide_summarized
         status=${PIPESTATUS[0]}
     fi
 
     failed_tests >>"$failures"
+    test_durations "$name" >>"$durations"
     skip_reasons "$name" >>"$skips"
     passed=$((passed + $(count succeeded)))
     failed=$((failed + $(count failed)))
@@ -226,14 +228,26 @@ run_tests() {
     while read -r fault; do fail "tests/shards.txt: $fault"; done < <(shard_faults "$name" "$log")
 }
 
+announce_duration() {
+    if [ -n "$shard" ]; then
+        echo "A shard takes up to 25 minutes after its build."
+    elif [ "${MOMMIE_LONG:-}" = 1 ]; then
+        echo "The long tier takes hours; --shard runs a part of it."
+    elif [ -n "$only" ]; then
+        echo "A project takes up to 5 minutes on two cores, and a first build 4 more."
+    else
+        echo "This takes about 15 minutes on two cores, 4 of them for a first build. './test.sh NAME' runs one project."
+    fi
+}
+
 main() {
     local projects project name index=0 total
     projects=$(find_projects "$only")
     [ -n "$projects" ] || fail "no test project is named '$only'; ./test.sh --help lists them" || return
 
+    announce_duration
     if [ -z "$only" ]; then
         step Restore restore || return
-        start_static_checks
         step Build build Mommie.sln scripts/build-all.sh || return
     else
         for project in $projects; do
@@ -246,7 +260,7 @@ main() {
         export DOTNET_TieredPGO=0 DOTNET_TC_QuickJit=1 DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_EnableWriteXorExecute=0
 
     if [ -z "$only" ] && [ "${MOMMIE_LONG:-}" != 1 ]; then
-        projects=$(grep -E "$waiting_projects" <<<"$projects"; grep -vE "$waiting_projects" <<<"$projects")
+        projects=$(grep -E "$waiting_projects" <<<"$projects" | LC_ALL=C sort -r; grep -vE "$waiting_projects" <<<"$projects")
     else
         companions=()
     fi
@@ -258,11 +272,6 @@ main() {
         start_companion "$name"
         step "$name ($index of $total)" run_tests "$name"
     done
-
-    if [ -z "$only" ]; then
-        step Formatting check_formatting
-        step Lint lint
-    fi
 }
 
 main

@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.."
 
 if [ "${1:-}" != --locked ]; then
-    echo "mommie: building (first use, or changed sources); this takes a minute" >&2
+    echo "mommie: building (first use, or changed sources); this takes about 3 minutes on two cores" >&2
     exec scripts/with-packages.sh scripts/build-tool.sh --locked "$@"
 fi
 

@@ -1,4 +1,5 @@
 #!/usr/bin/env bash
+# Checks the formatting of F# and C#.
 # Lints the F#, shell, JavaScript, Python and C files that .config/lint/exempt.txt does not list. The build lints C#.
 # A missing linter is installed if possible. Otherwise a line starting with "skipped" gives the reason.
 set -uo pipefail
@@ -79,9 +80,23 @@ lint_c() {
     gcc -fsyntax-only -Wall -Wextra -Werror -DTRIGGER='""' -DCOUNTER='""' "$@"
 }
 
+check_formatting() {
+    if ! dotnet tool restore >/dev/null 2>&1; then
+        echo "formatting was not checked: 'dotnet tool restore' failed"
+        return 1
+    fi
+    local status=0
+    echo "checking the formatting"
+    short_lived dotnet fantomas --check fsharp tests || { echo "fix it with 'dotnet fantomas fsharp tests'"; status=1; }
+    short_lived dotnet csharpier check . || { echo "fix it with 'dotnet csharpier format .'"; status=1; }
+    return "$status"
+}
+
+check_formatting || failed=1
+
 if ! git -c core.quotePath=false ls-files --cached --others --exclude-standard >"$scratch/files"; then
     echo "skipped lint: git cannot list the files"
-    exit 0
+    exit "$failed"
 fi
 
 if grep -vxFf "$scratch/files" "$config/exempt.txt"; then

@@ -106,25 +106,6 @@ let tests =
     testList
         "emission of TLA+"
         [
-            test "the modules in specs are those that the programs give" {
-                for path, _ in programsIn "specs" do
-                    let directory =
-                        match Path.GetDirectoryName path with
-                        | null -> root
-                        | directory -> directory
-
-                    for name, text in (emittedFile path).Files do
-                        let file = Path.Combine(directory, "tla", name)
-
-                        if Tier.isUpdating then
-                            Directory.CreateDirectory(Path.Combine(directory, "tla")) |> ignore
-                            File.WriteAllText(file, text)
-                        elif File.Exists file then
-                            Expect.equal text (File.ReadAllText file) file
-                        else
-                            failtestf "%s is missing; ./test.sh --update writes it" file
-            }
-
             test "every construct of the language is in an emitted program" {
                 let unions =
                     [

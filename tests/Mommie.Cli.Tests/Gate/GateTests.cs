@@ -7,27 +7,9 @@ using Xunit;
 
 namespace Mommie.Cli.Tests.Gate;
 
-/// <summary>What is committed is what is generated, and gives the verdicts that it is said to give.</summary>
+/// <summary>The paper's programs give their verdicts. <c>.ci/run</c> runs the gate on all of specs/.</summary>
 public sealed class CommittedTests
 {
-    [Fact]
-    public async Task The_gate_of_this_repository_is_green()
-    {
-        var tool = Path.Combine(AppContext.BaseDirectory, "mommie.dll");
-        var start = new ProcessStartInfo("dotnet", [tool, "gate", Repository.PathOf("specs")])
-        {
-            RedirectStandardOutput = true,
-        };
-        // The gate finds its second solver on the PATH. Asking it takes as long as everything else.
-        if (!TestTier.IsLong)
-            start.Environment["PATH"] = "";
-        using var gate = Process.Start(start)!;
-        var output = await gate.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await gate.WaitForExitAsync(TestContext.Current.CancellationToken);
-        Assert.True(gate.ExitCode == 0, output);
-        Assert.Contains("gate: green: ", output);
-    }
-
     [Theory]
     [InlineData("PrimaryBackup", 0)]
     [InlineData("PrimaryBackupByzantine", 1)]
