@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Plants each seeded bug of Handover.mommie in a copy of Mommie.Replication, and has the simulator find it (docs/internals/testing.md).
 
-Needs a Release build of tests/KeyValueStore.Tests. The working tree is not changed.
+Needs a Release build of tests/Mommie.Replication.Tests. The working tree is not changed.
 """
 import argparse
 import shutil
@@ -12,7 +12,7 @@ from pathlib import Path
 from benchmarking import ROOT, fail
 
 LIBRARY = ROOT / "src/Mommie.Replication"
-TESTS = ROOT / "tests/KeyValueStore.Tests/bin/Release/net10.0"
+TESTS = ROOT / "tests/Mommie.Replication.Tests/bin/Release/net10.0"
 STEPS = "Handovers/EpochState.cs"
 
 # A file of the library, a text that occurs once in it, and what replaces that.
@@ -88,7 +88,7 @@ def build(edits: list[Edit], work: Path) -> Path:
 
 def first_violation(tests: Path, first: int, count: int) -> str | None:
     """The seed and the violation, as soon as there is one."""
-    command = ["dotnet", str(tests / "KeyValueStore.Tests.dll"), "simulate", str(first), str(count)]
+    command = ["dotnet", str(tests / "Mommie.Replication.Tests.dll"), "simulate", str(first), str(count)]
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as simulator:
         seed = ""
         try:

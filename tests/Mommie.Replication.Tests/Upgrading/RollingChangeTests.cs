@@ -111,7 +111,7 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
 
     private async Task UpgradeAsync(StoreProcesses store)
     {
-        store.ReplicaAssembly = "KeyValueStore.Tests.dll";
+        store.ReplicaAssembly = "Mommie.Replication.Tests.dll";
         await RestartEachAsync(store);
         expected = Behaviour.Either;
         await Tool.MommieAsync("upgrade", "--keys", store.Keys, "--to", "2");

@@ -7,7 +7,7 @@ namespace KeyValueStore.Tests;
 internal static class Tool
 {
     /// <summary>Also runs a replica; see <see cref="EntryPoint"/>.</summary>
-    public const string TestAssembly = "KeyValueStore.Tests.dll";
+    public const string TestAssembly = "Mommie.Replication.Tests.dll";
 
     public static string PathOf(string assembly) => Path.Combine(AppContext.BaseDirectory, assembly);
 
