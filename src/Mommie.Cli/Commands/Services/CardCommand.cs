@@ -64,6 +64,7 @@ internal static class CardCommand
         renderer.Line(
             (address is null ? "next: " : $"next: start the host of {name}; then, ")
                 + $"where the operator's keys are: mommie reconfigure --keys DIR --add {IdentityCard.FileName}"
+                + (address is null ? "" : $" (use --replace if the service has a member {name} already)")
         );
         renderer.Diagnostics([], ExitCode.Ok);
         return ExitCode.Ok;
