@@ -9,40 +9,9 @@ open Mommie.Core.Typing.Symbols
 /// A name that no program has.
 let private probe = "Mommie'here'"
 
-let private declarations =
-    [
-        "ROLE"
-        "CONST"
-        "ASSUME"
-        "FAULTS"
-        "TYPE"
-        "ENUM"
-        "RECORD"
-        "DURATION"
-        "FUNCTION"
-        "EXTERN"
-        "NODE"
-        "INVARIANT"
-        "PROPERTY"
-        "REACHABLE"
-        "MODEL"
-        "SCENARIO"
-    ]
-
-let private members =
-    [
-        "VAR"
-        "STABLE"
-        "GHOST"
-        "INPUT"
-        "OUTPUT"
-        "INIT"
-        "FUNCTION"
-        "PROCEDURE"
-        "TRANSITION"
-        "ON"
-        "WHEN"
-    ]
+/// The reserved words that can stand at a place, then the contextual ones.
+let private wordsAt (place: ContextualWords.Place) (reserved: string) : string list =
+    List.ofArray (reserved.Split ' ') @ ContextualWords.at place
 
 let private expressions =
     [
@@ -67,27 +36,15 @@ let private expressions =
 /// The keywords that a label of the parser stands for.
 let private keywordsOf (label: string) : string list =
     match label with
-    | "a declaration" -> declarations
-    | "a member" -> members
+    | "a declaration" ->
+        "ROLE CONST ASSUME FAULTS TYPE ENUM RECORD DURATION FUNCTION EXTERN NODE INVARIANT PROPERTY MODEL"
+        |> wordsAt ContextualWords.Place.Declaration
+    | "a member" ->
+        wordsAt ContextualWords.Place.Member "VAR GHOST INPUT OUTPUT INIT FUNCTION PROCEDURE TRANSITION ON WHEN"
     | "a statement" -> [ "IF"; "FOREACH"; "PUBLISH"; "EMIT"; "ASSERT"; "RETIRE" ]
     | "a clause"
-    | "a clause or a body" -> [ "ANDWHEN"; "FOR"; "WHERE"; "UNLESS"; "AFTER"; "EVERY"; "BODY" ]
-    | "a model item" ->
-        [
-            "FAULTY"
-            "INPUT"
-            "SEQ"
-            "INT"
-            "EXTERN"
-            "BOUND"
-            "CHECK"
-            "LIES"
-            "DEPTH"
-            "TIMELY"
-            "RESTARTS"
-            "DUPLICATES"
-            "START"
-        ]
+    | "a clause or a body" -> wordsAt ContextualWords.Place.Clause "ANDWHEN FOR WHERE UNLESS AFTER BODY"
+    | "a model item" -> wordsAt ContextualWords.Place.ModelItem "FAULTY INPUT SEQ INT EXTERN BOUND CHECK LIES TIMELY"
     | "a type" -> [ "PRINCIPAL"; "SET"; "SEQ"; "OPTION"; "MAP" ]
     | "an expression" -> expressions
     | "an operator" -> [ "IN"; "SUBSETEQ"; "UNION"; "INTERSECT"; "MINUS"; "LEADSTO"; "WITH" ]

@@ -122,8 +122,7 @@ let keywords: string[] = Tokens.keywords
 
 /// Words of a program that are not reserved: they are keywords wherever they do not name something.
 let contextualWords: Set<string> =
-    set Spelling.contextualBuiltins.Keys
-    + set ("EVERY REACHABLE STABLE RESTART AMNESIA RESTARTS DUPLICATES SCENARIO START EXPECT".Split ' ')
+    set Spelling.contextualBuiltins.Keys + ContextualWords.ofPrograms
 
 /// Whether a text could be a name of a program.
 let isName (text: string) =

@@ -20,9 +20,11 @@ public sealed class GrammarTests
             .SelectMany(p => Regex.Matches((string)p!["match"]!, "(?<=[:|])[A-Z]+(?=[|)])").Select(m => m.Value))
             .Distinct()
             .Order(StringComparer.Ordinal);
-        string[] proofWords = ["PROOF", "DEFINE", "LEMMA", "COROLLARY", "USING", "BEFORE", "LOOP"];
+        // Only the server colours these.
+        string[] leftOut = ["DEPTH", "EXCEPT", "FREE"];
+        var proofWords = ContextualWords.at(ContextualWords.Place.Proof);
         Assert.Equal(
-            Drafts.keywords.Concat(Drafts.contextualWords).Concat(proofWords).Order(StringComparer.Ordinal),
+            Drafts.keywords.Concat(Drafts.contextualWords).Concat(proofWords).Except(leftOut).Order(StringComparer.Ordinal),
             coloured
         );
     }

@@ -4,20 +4,17 @@ module internal Mommie.Core.Syntax.Parsing.Capitals
 
 open System
 open Mommie.Core.Text
+open Mommie.Core.Syntax
 open Mommie.Core.Syntax.Parsing.Tokens
 
 /// How many characters are read again at most, over all attempts.
 let private mostRead = 4_000_000
 
-/// Words that are keywords by their place alone.
-let private byPlace =
-    "DEPLOYMENT MECHANISM TRUSTED KEY HELD BY TOKEN MADE CHECKED COVERS BOUND TO CHANNEL FREE DEPTH EVERY REACHABLE \
-     STABLE RESTART AMNESIA RESTARTS DUPLICATES SCENARIO START EXPECT"
-        .Split(' ')
-
 let private isMeant (word: string) =
     let upper = word.ToUpperInvariant()
-    upper <> word && (isKeyword (wordKind upper) || Array.contains upper byPlace)
+
+    upper <> word
+    && (isKeyword (wordKind upper) || ContextualWords.all.Contains upper)
 
 let private isBefore (a: Span) (b: Span) =
     struct (a.StartLine, a.StartColumn) < struct (b.StartLine, b.StartColumn)

@@ -1,0 +1,49 @@
+/// The words that are keywords by their place alone, and names anywhere else. Reserving one would break the programs that use it as a
+/// name, so every new keyword goes here. The parser does not read this table: colouring, completion and the repair of a keyword in
+/// lower case do.
+module Mommie.Core.Syntax.ContextualWords
+
+/// Where a word is a keyword.
+[<RequireQualifiedAccess>]
+type Place =
+    /// at the start of a declaration
+    | Declaration
+    /// at the start of a member of a NODE
+    | Member
+    /// at the start of a clause of a trigger
+    | Clause
+    /// at the start of an item of a MODEL
+    | ModelItem
+    /// inside an item of a MODEL, a FAULTS clause or a step of a SCENARIO
+    | Inner
+    /// in a proof file
+    | Proof
+    /// in a deployment or a catalogue of mechanisms
+    | Deployment
+
+let private table: (Place * string) list =
+    [
+        Place.Declaration, "REACHABLE SCENARIO"
+        Place.Member, "STABLE"
+        Place.Clause, "EVERY"
+        Place.ModelItem, "DEPTH RESTARTS DUPLICATES START"
+        Place.Inner, "FREE EXCEPT RESTART AMNESIA EXPECT"
+        Place.Proof, "PROOF DEFINE LEMMA COROLLARY USING BEFORE LOOP"
+        Place.Deployment, "DEPLOYMENT TRUSTED MECHANISM CLASS KEY HELD BY TOKEN MADE CHECKED COVERS TO CHANNEL"
+        Place.Deployment, "TRUSTS BUT ATTESTED HASH TAKES"
+    ]
+
+let private wordsWhere (isWanted: Place -> bool) : string list =
+    table
+    |> List.filter (fst >> isWanted)
+    |> List.collect (fun (_, words: string) -> List.ofArray (words.Split ' '))
+
+/// The keywords of one place.
+let at (place: Place) : string list = wordsWhere ((=) place)
+
+/// The keywords of programs.
+let ofPrograms: Set<string> =
+    set (wordsWhere (fun place -> place <> Place.Proof && place <> Place.Deployment))
+
+/// The keywords of every kind of file.
+let all: Set<string> = set (wordsWhere (fun _ -> true))
