@@ -156,7 +156,7 @@ let private explored
 
     let spent =
         if verdict = Verdict.Holds && not options.SafetyOnly then
-            SpentInstances.find started options.Cancel e.Generated e.Sample
+            Recurrence.SpentInstances.find started options.Cancel e.Generated e.Sample
         else
             []
 

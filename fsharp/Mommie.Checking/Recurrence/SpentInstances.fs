@@ -2,7 +2,7 @@
 ///
 /// What a pattern matches without a name is no part of the instance: another record, or another issuer, does not make a transition fire again. That is the
 /// language's meaning, and seldom what was meant. It is looked for where a search came by, in some of its states.
-module internal Mommie.Checking.Runs.SpentInstances
+module internal Mommie.Checking.Recurrence.SpentInstances
 
 open System.Collections.Generic
 open Mommie.Core.Model.Tree

@@ -1,7 +1,7 @@
 /// Instances that fired, were disabled and are enabled again. Refraction blocks them, which can hide a second vote after a restart, or end a livelock.
 ///
 /// One step is evidence enough: before it, a fired instance is disabled; after it, the instance would fire and change the state if it were not in `fired`.
-module internal Mommie.Checking.Runs.ReenabledInstances
+module internal Mommie.Checking.Recurrence.ReenabledInstances
 
 open System.Collections.Generic
 open Mommie.Core.Semantics
