@@ -317,7 +317,7 @@ internal sealed class SessionClient : IDisposable
             }
         }
 
-        WarmUp.Start(chain.Head);
+        LinkWarmUp.Start(chain.Head);
         session.Choice.Answered(delivery.Host);
     }
 

@@ -158,7 +158,7 @@ internal sealed class Mover : IDisposable
 
         if (record is { Departure: not null } or { Arrival: not null })
         {
-            WarmUp.Start(record.Own);
+            LinkWarmUp.Start(record.Own);
         }
 
         // Only the first round is long, and a collection must not run into the pause.

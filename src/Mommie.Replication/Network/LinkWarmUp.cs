@@ -4,7 +4,7 @@ using Mommie.Runtime.Modules.Platform;
 namespace Mommie.Replication.Network;
 
 /// <summary>Compiles the code that stores, sends and verifies a link, which would otherwise first run during the pause.</summary>
-internal static class WarmUp
+internal static class LinkWarmUp
 {
     private static int isStarted;
 
