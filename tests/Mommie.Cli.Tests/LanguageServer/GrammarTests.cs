@@ -24,7 +24,11 @@ public sealed class GrammarTests
         string[] leftOut = ["DEPTH", "EXCEPT", "FREE"];
         var proofWords = ContextualWords.at(ContextualWords.Place.Proof);
         Assert.Equal(
-            Drafts.keywords.Concat(Drafts.contextualWords).Concat(proofWords).Except(leftOut).Order(StringComparer.Ordinal),
+            Drafts
+                .keywords.Concat(Drafts.contextualWords)
+                .Concat(proofWords)
+                .Except(leftOut)
+                .Order(StringComparer.Ordinal),
             coloured
         );
     }
