@@ -186,10 +186,9 @@ let private picking (text: string) (t: Transition) (by: OneShots.Discriminator) 
                     Text = " " + clause + rest.Insert(bodyEnd, increment + " ") + newLine + declaration
                 }
 
-let private key (s: Result.Spent) : string * string = s.Role, s.Transition
-
 let private mentions (s: Result.Spent) (found: Result.Spent list) : bool =
-    found |> List.exists (fun other -> key other = key s)
+    found
+    |> List.exists (fun other -> other.Role = s.Role && other.Transition = s.Transition)
 
 /// Whether the edited program is valid and the finding is gone: from its text, and from the MODEL that showed it, if one did.
 let private helps
@@ -202,7 +201,7 @@ let private helps
 
     match (Load.program { source with Text = text }).Program, shownBy with
     | None, _ -> false
-    | Some program, _ when mentions s (OneShots.find program) -> false
+    | Some program, _ when mentions s (OneShots.find program []) -> false
     | Some _, None -> true
     | Some program, Some(options, result) ->
         // An edit may make the MODEL infinite, with states that grow at each step.
@@ -231,7 +230,7 @@ let private message (t: Transition) (s: Result.Spent) : string =
     | Result.SpentCause.State ->
         $"{s.Transition} fires once at a node, for ever: it would change the state again, and does not"
     | Result.SpentCause.Reenabled ->
-        $"refraction blocks {s.Transition}: an instance that fired was disabled and is enabled again, and firing it would change the state"
+        $"{s.Transition} fires once for each combination of the values that its trigger names: the trigger becomes true again for the same values, and a second firing would change the state"
 
 /// The fix to suggest if no edit was found to work.
 let private advice (cause: Result.SpentCause) : string =
@@ -249,10 +248,7 @@ let warnings
     (program: Program)
     (searches: (Result.Options * Result.ModelResult) list)
     : Diagnostic list =
-    (searches |> List.collect (fun (_, r) -> r.Spent)) @ OneShots.find program
-    // The other causes say what to name.
-    |> List.sortBy _.Cause.IsReenabled
-    |> List.distinctBy key
+    OneShots.find program (List.map snd searches)
     |> List.map (fun s ->
         let node = program.Nodes |> List.find (fun n -> n.Role = s.Role)
         let t = node.Transitions |> List.find (fun t -> t.Name = s.Transition)

@@ -1,7 +1,8 @@
-/// Transitions that fire once in a node's life although they are written to recur, found without a MODEL.
+/// Transitions that fire once although they are written to recur (MOM4018). `find` joins what the text of a program shows with what
+/// `SpentInstances` saw in its MODELs. The text needs no MODEL, and shows what a MODEL is too small to reach.
 ///
-/// Firing once is often intended, so a finding needs all of: a WHERE that may hold again, a new occasion (another record, a guard that
-/// is set again, a timer), and a body that would then have a new effect.
+/// Firing once is often intended, so a finding from the text needs all of: a WHERE that may hold again, a new occasion (another record,
+/// a guard that is set again, a timer), and a body that would then have a new effect.
 module Mommie.Checking.Recurrence.OneShots
 
 open Mommie.Core.Model
@@ -104,8 +105,8 @@ let private latchesByStatement (t: Transition) : bool =
         | PublishStatement p -> asked |> List.exists (fun a -> a.Record = p.RecordType)
         | _ -> false)
 
-/// The findings, in source order.
-let find (program: Program) : Result.Spent list =
+/// The findings from the text, in source order.
+let private inText (program: Program) : Result.Spent list =
     [
         for node in program.Nodes do
             for t in node.Transitions do
@@ -125,6 +126,13 @@ let find (program: Program) : Result.Spent list =
 
                         spent
     ]
+
+/// One finding for each transition that the results of its MODELs or the text show to fire once. A cause that says what to name in
+/// the trigger is preferred, and then one that a MODEL showed.
+let find (program: Program) (results: Result.ModelResult list) : Result.Spent list =
+    (results |> List.collect _.Spent) @ inText program
+    |> List.sortBy _.Cause.IsReenabled
+    |> List.distinctBy (fun s -> s.Role, s.Transition)
 
 /// What a FOR could range over to tell the firings of a transition apart.
 [<RequireQualifiedAccess>]

@@ -1,10 +1,14 @@
-/// Instances that fired, and would do something else if they could fire again.
+/// Instances that have fired in a MODEL, and would change the state if they could fire again.
 ///
-/// What a pattern matches without a name is no part of the instance: another record, or another issuer, does not make a transition fire again. That is the
-/// language's meaning, and seldom what was meant. It is looked for where a search came by, in some of its states.
+/// From some states of a finished search, the reference machine runs a transition as if it had never fired. An instance that is in
+/// `fired` and then has an effect is no finding yet, since refraction exists to stop most such repetitions. It also takes a new
+/// occasion: another record, issuer or state (`findNewCauses`), or a trigger that has been false (`findReenabled`).
+///
+/// Both walks have a budget, so they can miss a transition. They serve warnings only, and no verdict depends on them.
 module internal Mommie.Checking.Recurrence.SpentInstances
 
 open System.Collections.Generic
+open System.Threading
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
@@ -14,62 +18,293 @@ open Mommie.Core.Semantics.Context
 open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Step
 open Mommie.Core.Semantics.Start
+open Mommie.Checking
 open Mommie.Checking.Result
 
-/// So many states are looked at.
-let private mostStates = 300
+/// The result of a move. `Used` is known only while the machine is tracing.
+type private Successor = { After: State; Used: Used list }
 
-/// So many lies and matches are tried in all.
-let private mostTried = 500_000L
+/// The reference machine, which lists at most `mostPerMove` successors of a move and counts its work.
+[<Sealed>]
+type private Stepper(started: Started, mostPerMove: int, isTracing: bool) =
+    let machine = Machine started
+    let mutable moves: int = 0
+    let mutable firings: int = 0
 
-/// So many firings of one transition are tried in one state, and so many in all.
-let private perState = 8
+    do machine.Tracing <- isTracing
 
-let private inAll = 5_000
+    member _.Moves: StepId[] = machine.Moves
+    member _.Firings: int = firings
+    member _.Work: int = moves + firings
 
-/// What a firing used, by record type: of quorums the record alone, for more issuers are not another cause; nothing of quorums whose issuers say different things.
-let private causes (t: Transition) (used: Used list) =
-    used
-    |> List.filter (fun u -> Causes.isCause t u.Record)
-    |> List.map (fun u -> struct (u.Record, (if Causes.countsIssuers t u.Record then u.Issuer else absent), u.Value))
+    /// Some successors by the move, and whether they are all.
+    member _.Successors(state: State, move: StepId) : Successor list * bool =
+        let found = List<Successor>()
+        let isComplete = ref true
 
-/// Whether an instance may fire for something else than it did.
-let private mayDiffer (t: Transition) =
-    t.On.IsNone && (t.When.IsEmpty || not (Causes.areDetermined t))
+        let visit (_: StepId) (next: View) (failure: Failure option) : unit =
+            match next with
+            | :? Plain as plain when failure.IsNone && found.Count < mostPerMove ->
+                let used: Used list = if isTracing then machine.Details.Used else []
 
-let private same (a: Value) (b: Value) =
-    (isAbsent a && isAbsent b)
-    || (not (isAbsent a) && not (isAbsent b) && Value.Same(a, b))
+                found.Add
+                    {
+                        After = Array.copy plain.Values
+                        Used = used
+                    }
+            | _ ->
+                isComplete.Value <- false
+                machine.Enough <- found.Count >= mostPerMove
 
-let private without causes (struct (record, issuer: Value, value: Value)) =
-    causes
-    |> List.forall (fun (struct (r, i: Value, v: Value)) -> r <> record || not (same i issuer) || not (same v value))
+        try
+            machine.Move(move, Plain state, ViewVisit visit)
+        with
+        | TooLarge _
+        | NoValue _ -> isComplete.Value <- false
 
-/// An instance that fired on the way to a state.
-type private Firing =
+        moves <- moves + 1
+        firings <- firings + found.Count
+        List.ofSeq found, isComplete.Value
+
+/// A transition that keeps `fired`, at one node.
+type private Site =
     {
-        /// the place of what its transition has fired
+        Move: StepId
+        Node: Instance
+        Written: Transition
+        /// the place of `fired` in a state
         Place: int
-        Instance: Value
-        /// record types, issuers and records of what it used
-        Causes: struct (string * Value * Value) list
     }
 
-/// The transitions that may have such instances, as role and name, by the place of what they have fired.
-let private candidates (world: World) =
-    let found = Dictionary<int, struct (string * string)>()
+let private siteOf (world: World) (move: StepId) : Site option =
+    if
+        move.Kind.IsTransition
+        && world.Instances[move.Instance].Fired[move.Transition] >= 0
+    then
+        let node = world.Instances[move.Instance]
 
-    for i in world.Instances do
-        i.Plan.Transitions
-        |> List.iteri (fun index t ->
-            if i.Fired[index] >= 0 && mayDiffer t.Transition then
-                found[i.Fired[index]] <- struct (i.Plan.Node.Role, t.Transition.Name))
+        Some
+            {
+                Move = move
+                Node = node
+                Written = node.Plan.Transitions[move.Transition].Transition
+                Place = node.Fired[move.Transition]
+            }
+    else
+        None
 
-    found
+/// The sites that a walk still watches. A finding closes those of its transition at every node.
+[<Sealed>]
+type private Watch(sites: Site seq, found: List<Spent>) =
+    let isReported (site: Site) : bool =
+        found.Exists(fun s -> s.Role = site.Node.Plan.Node.Role && s.Transition = site.Written.Name)
 
-/// Runs the action until it ends, is cancelled or has tried `mostTried` lies and matches.
-let private bounded (world: World) (cancel: System.Threading.CancellationToken) (action: unit -> unit) : unit =
-    world.Left <- mostTried
+    let mutable watched: Site list =
+        sites |> Seq.filter (isReported >> not) |> List.ofSeq
+
+    member _.Sites: Site list = watched
+
+    /// Asks each site why it would fire again, and records the answers.
+    member _.Check(cause: Site -> SpentCause option) : unit =
+        for site in watched do
+            for why in (if isReported site then [] else Option.toList (cause site)) do
+                found.Add
+                    {
+                        Role = site.Node.Plan.Node.Role
+                        Transition = site.Written.Name
+                        Span = site.Written.Span
+                        Cause = why
+                    }
+
+                watched <- List.filter (isReported >> not) watched
+
+let private same (a: Value) (b: Value) : bool =
+    if isAbsent a || isAbsent b then
+        isAbsent a && isAbsent b
+    else
+        Value.Same(a, b)
+
+/// The firings that would be possible if nothing had fired, each with its instance, and whether they are all.
+let private unrefracted (stepper: Stepper) (site: Site) (state: State) : (Value * Successor) list * bool =
+    let successors, isComplete =
+        stepper.Successors(Array.updateAt site.Place emptySet state, site.Move)
+
+    successors |> List.map (fun next -> next.After[site.Place].Items[0], next), isComplete
+
+/// The places that a firing changes, other than by recording itself and taking in statements.
+let private effects (site: Site) (before: State) (next: Successor) : int seq =
+    seq { 0 .. before.Length - 1 }
+    |> Seq.filter (fun place -> place <> site.Place && not (Array.contains place site.Node.Known))
+    |> Seq.filter (fun place -> not (isAbsent before[place] || same before[place] next.After[place]))
+
+/// Expands each state once, lowest rank first, while `goesOn`. `rank` gets the number of states seen, and can leave a state out.
+let private walk
+    (rank: int -> State -> uint64 option)
+    (goesOn: unit -> bool)
+    (expand: State -> 'path -> (State * 'path) list)
+    (start: (State * 'path) seq)
+    : unit =
+    let seen = HashSet<uint64>()
+    let waiting = PriorityQueue<State * 'path, uint64>()
+
+    let enqueue (state: State, path: 'path) : unit =
+        if seen.Add(fingerprint state) then
+            rank seen.Count state
+            |> Option.iter (fun order -> waiting.Enqueue((state, path), order))
+
+    Seq.iter enqueue start
+
+    while waiting.Count > 0 && goesOn () do
+        let state, path = waiting.Dequeue()
+        List.iter enqueue (expand state path)
+
+/// An instance that fired on the way to a state, and the statements that made it fire.
+type private Earlier =
+    {
+        FiredAt: int
+        Which: Value
+        Reasons: Used list
+    }
+
+/// The statements of a firing that tell one occasion from another. More issuers in a quorum are no other occasion.
+let private reasons (t: Transition) (used: Used list) : Used list =
+    used
+    |> List.filter (fun u -> Causes.isCause t u.Record)
+    |> List.map (fun u ->
+        if Causes.countsIssuers t u.Record then
+            u
+        else
+            { u with Issuer = absent })
+
+/// What is new about a second firing of an instance, if anything is.
+let private novelty (t: Transition) (first: Used list) (second: Used list) : SpentCause option =
+    let alike (u: Used) : Used list =
+        first
+        |> List.filter (fun old -> old.Record = u.Record && same old.Value u.Value)
+
+    let isNew (u: Used) : bool =
+        alike u |> List.forall (fun old -> not (same old.Issuer u.Issuer))
+
+    match List.tryFind isNew second with
+    | Some u when (alike u).IsEmpty -> Some(SpentCause.Record u.Record)
+    | Some u -> Some(SpentCause.Issuer u.Record)
+    | None when t.When.IsEmpty -> Some SpentCause.State
+    | None -> None
+
+/// Finds instances that another record, issuer or state would fire again. A state does not say why its instances fired, so this walk
+/// remembers it along each path. It goes breadth first through 300 states and 5,000 firings, and checks every path into a state.
+let private findNewCauses (started: Started) (states: State seq) (found: List<Spent>) : unit =
+    let stepper = Stepper(started, 8, true)
+
+    let mayDiffer (site: Site) : bool =
+        site.Written.On.IsNone
+        && (site.Written.When.IsEmpty || not (Causes.areDetermined site.Written))
+
+    let watch =
+        Watch(stepper.Moves |> Seq.choose (siteOf started.World) |> Seq.filter mayDiffer, found)
+
+    let goesOn () : bool =
+        not watch.Sites.IsEmpty && stepper.Firings < 5_000
+
+    let cause (state: State) (path: Earlier list) (site: Site) : SpentCause option =
+        match path |> List.filter (fun e -> e.FiredAt = site.Place) with
+        | earlier when earlier.IsEmpty || not (goesOn ()) -> None
+        | earlier ->
+            fst (unrefracted stepper site state)
+            |> List.tryPick (fun (instance, next) ->
+                earlier
+                |> List.tryFind (fun e -> Value.Same(e.Which, instance))
+                |> Option.filter (fun _ -> not (Seq.isEmpty (effects site state next)))
+                |> Option.bind (fun e -> novelty site.Written e.Reasons (reasons site.Written next.Used)))
+
+    let fired (state: State) (move: StepId) (next: Successor) : Earlier list =
+        [
+            for site in Option.toList (siteOf started.World move) do
+                match (minus next.After[site.Place] state[site.Place]).Items with
+                | [| instance |] ->
+                    {
+                        FiredAt = site.Place
+                        Which = instance
+                        Reasons = reasons site.Written next.Used
+                    }
+                | _ -> ()
+        ]
+
+    let expand (state: State) (path: Earlier list) : (State * Earlier list) list =
+        [
+            for move in stepper.Moves do
+                for next in fst (stepper.Successors(state, move)) do
+                    let longer: Earlier list = fired state move next @ path
+                    watch.Check(cause next.After longer)
+                    next.After, longer
+        ]
+
+    let rank (seen: int) (_: State) : uint64 option =
+        if seen <= 300 then Some(uint64 seen) else None
+
+    states |> Seq.map (fun state -> Array.copy state, []) |> walk rank goesOn expand
+
+/// Finds instances that were disabled and are enabled again, which can hide a second vote after a restart, or end a livelock. One step
+/// is evidence enough, so this walk needs no paths. It goes in the order of fingerprints, which reaches deep states early and is
+/// reproducible, and it takes a small share of the time of a search that generated so many states.
+let private findReenabled (started: Started) (generated: int64) (states: State seq) (found: List<Spent>) : unit =
+    let stepper = Stepper(started, 32, false)
+    let budget: int = int (min 30_000L (3_000L + generated / 100L))
+    let within = StateConditions.bound started (context started)
+    let watch = Watch(Seq.choose (siteOf started.World) stepper.Moves, found)
+
+    let goesOn () : bool =
+        not watch.Sites.IsEmpty && stepper.Work < budget
+
+    // An incomplete list of firings does not show that an instance is disabled.
+    let disabled (state: State) (site: Site) : Value =
+        let fired: Value = state[site.Place]
+
+        if isAbsent fired || fired.Items.Length = 0 then
+            emptySet
+        else
+            match unrefracted stepper site state with
+            | firings, true -> minus fired (set (List.map fst firings))
+            | _, false -> emptySet
+
+    let cause (state: State) (successors: State list) (site: Site) : SpentCause option =
+        let dormant: Value = disabled state site
+
+        let wouldFire (later: State) : bool =
+            goesOn ()
+            && fst (unrefracted stepper site later)
+               |> List.exists (fun (instance, next) ->
+                   contains dormant instance
+                   && effects site later next
+                      |> Seq.exists (fun place -> place < started.World.Counted))
+
+        if dormant.Items.Length > 0 && List.exists wouldFire successors then
+            Some SpentCause.Reenabled
+        else
+            None
+
+    let expand (state: State) () : (State * unit) list =
+        let successors: State list =
+            stepper.Moves
+            |> Seq.collect (fun move -> fst (stepper.Successors(state, move)))
+            |> Seq.map _.After
+            |> Seq.distinctBy fingerprint
+            |> List.ofSeq
+
+        watch.Check(cause state successors)
+        successors |> List.map (fun next -> next, ())
+
+    let rank (_: int) (state: State) : uint64 option =
+        if (within (Plain state)).IsTrue then
+            Some(fingerprint state)
+        else
+            None
+
+    states |> Seq.map (fun state -> Array.copy state, ()) |> walk rank goesOn expand
+
+/// Runs a walk until it ends, is cancelled or has tried 500,000 lies and matches.
+let private bounded (world: World) (cancel: CancellationToken) (action: unit -> unit) : unit =
+    world.Left <- 500_000L
     world.Interrupt <- interrupt cancel
 
     try
@@ -78,163 +313,12 @@ let private bounded (world: World) (cancel: System.Threading.CancellationToken) 
         ()
 
     world.Left <- System.Int64.MaxValue
-    world.Interrupt <- System.Threading.CancellationToken.None
+    world.Interrupt <- CancellationToken.None
 
-let private look
-    (started: Started)
-    (cancel: System.Threading.CancellationToken)
-    (states: State seq)
-    (wanted: Dictionary<int, struct (string * string)>)
-    : Spent list =
-    let world = started.World
-    let machine = Machine started
-    machine.Tracing <- true
-    let found = Dictionary<struct (string * string), Spent>()
-    let seen = HashSet<uint64>()
-    let waiting = Queue<struct (State * Firing list)>()
-    let mutable tried = 0
-
-    // Calls `visit` with some successors by the move: the state, what was used.
-    let firings (move: StepId) (state: State) (visit: State -> Used list -> unit) =
-        let mutable count = 0
-
-        try
-            machine.Move(
-                move,
-                Plain state,
-                ViewVisit(fun _ next failure ->
-                    match next, failure with
-                    | :? Plain as p, None when count < perState ->
-                        count <- count + 1
-                        tried <- tried + 1
-                        visit (Array.copy p.Values) machine.Details.Used
-
-                        if count >= perState || tried >= inAll then
-                            machine.Enough <- true
-                    | _ -> ())
-            )
-        with
-        | TooLarge _
-        | NoValue _ -> ()
-
-    let transitionOf (move: StepId) =
-        let instance = world.Instances[move.Instance]
-        instance, instance.Plan.Transitions[move.Transition].Transition, instance.Fired[move.Transition]
-
-    // Whether an instance that fired on the way would do something else if it could fire again.
-    let again (state: State) (history: Firing list) (move: StepId) =
-        let instance, t, place = transitionOf move
-        let key = struct (instance.Plan.Node.Role, t.Name)
-
-        if wanted.ContainsKey place && history |> List.exists (fun h -> h.Place = place) then
-            let anew = Array.copy state
-            anew[place] <- emptySet
-
-            firings move anew (fun next used ->
-                let which = next[place].Items[0]
-
-                let before =
-                    history
-                    |> List.tryFind (fun h -> h.Place = place && Value.Same(h.Instance, which))
-                    |> Option.map _.Causes
-
-                let changes =
-                    Seq.zip anew next
-                    |> Seq.indexed
-                    |> Seq.exists (fun (i, (a, b)) -> i <> place && not (same a b))
-
-                match before with
-                | Some before when changes && not (found.ContainsKey key) ->
-                    let spent cause =
-                        found[key] <-
-                            {
-                                Role = instance.Plan.Node.Role
-                                Transition = t.Name
-                                Span = t.Span
-                                Cause = cause
-                            }
-
-                        for KeyValue(place, _) in wanted |> Seq.filter (fun pair -> pair.Value = key) |> Array.ofSeq do
-                            wanted.Remove place |> ignore
-
-                    match causes t used |> List.tryFind (without before) with
-                    | Some(struct (record, _, value)) ->
-                        if
-                            before
-                            |> List.forall (fun (struct (r, _, v)) -> r <> record || not (same v value))
-                        then
-                            spent (SpentCause.Record record)
-                        else
-                            spent (SpentCause.Issuer record)
-                    | None when t.When.IsEmpty -> spent SpentCause.State
-                    | None -> ()
-                | _ -> ())
-
-    let add (state: State) history =
-        if seen.Count < mostStates && seen.Add(fingerprint state) then
-            waiting.Enqueue(struct (state, history))
-
-    for s in states do
-        add (Array.copy s) []
-
-    // A state can be come to in several ways, and its instances have fired for different reasons: each way counts.
-    let arrive (state: State) (history: Firing list) =
-        for move in machine.Moves do
-            if tried < inAll && move.Kind = Trace.StepKind.Transition then
-                again state history move
-
-        add state history
-
-    let follow () =
-        let struct (state, history) = waiting.Dequeue()
-
-        for move in machine.Moves do
-            // The machine does one thing at a time.
-            let next = List<struct (State * Used list)>()
-            firings move state (fun state used -> next.Add(struct (state, used)))
-
-            for struct (after, used) in next do
-                let which =
-                    if move.Kind = Trace.StepKind.Transition then
-                        let _, t, place = transitionOf move
-
-                        if wanted.ContainsKey place then
-                            minus after[place] state[place]
-                            |> _.Items
-                            |> Array.tryExactlyOne
-                            |> Option.map (fun instance ->
-                                {
-                                    Place = place
-                                    Instance = instance
-                                    Causes = causes t used
-                                })
-                        else
-                            None
-                    else
-                        None
-
-                arrive after (Option.toList which @ history)
-
-    bounded world cancel (fun () ->
-        while waiting.Count > 0 && wanted.Count > 0 && tried < inAll do
-            follow ())
-
-    found.Values |> Seq.sortBy (fun s -> s.Role, s.Transition) |> List.ofSeq
-
-/// Looks in the states and in those that follow, for a search that puts firings off has few of its own; what is found of a transition is told once.
-let find
-    (started: Started)
-    (cancel: System.Threading.CancellationToken)
-    (generated: int64)
-    (states: State seq)
-    : Spent list =
-    let newCauses =
-        match candidates started.World with
-        | none when none.Count = 0 -> []
-        | wanted -> look started cancel states wanted
-
-    let reenabled = List<Spent>()
-    bounded started.World cancel (fun () -> ReenabledInstances.search started generated states reenabled.Add)
-
-    newCauses @ List.ofSeq reenabled
-    |> List.distinctBy (fun s -> s.Role, s.Transition)
+/// At most one finding for each transition, from the given states and their successors: a search that defers firings has few of its own.
+let find (started: Started) (cancel: CancellationToken) (generated: int64) (states: State seq) : Spent list =
+    let found = List<Spent>()
+    // A new cause says what to name in the trigger, so it goes first.
+    bounded started.World cancel (fun () -> findNewCauses started states found)
+    bounded started.World cancel (fun () -> findReenabled started generated states found)
+    found |> Seq.sortBy (fun s -> s.Role, s.Transition) |> List.ofSeq

@@ -36,7 +36,7 @@ public sealed class ReenabledInstanceTests
     {
         var outcome = Tool.RunWith(Valve(transition), "verify", "-");
         Assert.Equal(ExitCode.Ok, outcome.Code);
-        Assert.Contains("warning MOM4018: refraction blocks Stroke", outcome.Output);
+        Assert.Contains("warning MOM4018: Stroke fires once for each combination of the values", outcome.Output);
     }
 
     [Fact]
