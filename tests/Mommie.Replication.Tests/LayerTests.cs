@@ -57,7 +57,7 @@ public sealed partial class LayerTests
     [Fact]
     public void Time_randomness_and_threads_come_through_the_platform()
     {
-        string[] realOnly = ["Network/SocketListener.cs", "Protocols/LeaderWarmUp.cs"];
+        string[] realOnly = ["Network/SocketListener.cs", "WarmUp.cs"];
         Assert.Empty(
             Find(Escape(), file => file.Folder is not ("Codecs" or "Generated") && !realOnly.Contains(file.Name))
         );

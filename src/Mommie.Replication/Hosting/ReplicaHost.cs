@@ -75,7 +75,6 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     private (byte[]? Blueprint, IReadOnlyDictionary<string, string> Addresses) firstAddresses;
     private Epoch? current;
     private Task moving = Task.CompletedTask;
-    private Task? warmUp;
     private Task? disposed;
 
     /// <exception cref="SettingException">The directory or the state machine cannot be used.</exception>
@@ -274,7 +273,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         NoteCurrent();
         if (Current is { CanTransfer: true, View: { Leader: not null, Current.Record.Phase: Phase.Serving } } serving)
         {
-            warmUp ??= Tasks.Run(() => HostSession.WarmUpAsync(this, serving));
+            WarmUp.Once(this, () => HostSession.WarmUpAsync(this, serving));
         }
 
         return own;

@@ -1,21 +1,12 @@
 using Mommie.Replication.Epochs;
-using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Network;
 
 /// <summary>Compiles the code that stores, sends and verifies a link, which would otherwise first run during the pause.</summary>
 internal static class LinkWarmUp
 {
-    private static int isStarted;
-
     /// <summary>Runs once in a process, in the background.</summary>
-    public static void Start(Epoch epoch)
-    {
-        if (!Simulated.IsRunning && Interlocked.Exchange(ref isStarted, 1) == 0)
-        {
-            Tasks.Queue(() => Run(epoch));
-        }
-    }
+    public static void Start(Epoch epoch) => WarmUp.OnceInMemory(typeof(LinkWarmUp), () => Run(epoch));
 
     private static void Run(Epoch epoch)
     {

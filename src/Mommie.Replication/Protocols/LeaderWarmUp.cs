@@ -1,8 +1,6 @@
-using System.Collections.Concurrent;
 using Mommie.Replication.Execution;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting;
-using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Wire;
 
@@ -19,7 +17,6 @@ internal sealed class LeaderWarmUp : INodeHost, IReplicatedState
 
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(100);
     private static readonly PagedValue Value = new([new Page(new byte[1])]);
-    private static readonly ConcurrentDictionary<ServiceProtocol, bool> Started = new();
 
     private readonly ServiceProtocol protocol;
     private readonly IReadOnlyList<string> replicas;
@@ -53,14 +50,9 @@ internal sealed class LeaderWarmUp : INodeHost, IReplicatedState
     /// <summary>Runs in the background, once per process, if the program can transfer its leadership.</summary>
     public static void Start(ServiceProtocol protocol)
     {
-        if (protocol.Transfer is not null && !Simulated.IsRunning && Started.TryAdd(protocol, true))
+        if (protocol.Transfer is not null)
         {
-            _ = Task.Factory.StartNew(
-                () => Run(protocol),
-                CancellationToken.None,
-                TaskCreationOptions.LongRunning,
-                TaskScheduler.Default
-            );
+            WarmUp.OnceInMemory(protocol, () => Run(protocol));
         }
     }
 
