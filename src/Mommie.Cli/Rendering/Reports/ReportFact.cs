@@ -76,7 +76,7 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
         if (verbose)
             yield return new("reduced by", string.Join(", ", m.Reductions));
         foreach (var bound in m.Restrictions.Union(m.Limits.Select(l => l.Text)))
-            yield return new(verbose ? "restricted" : "bound", bound + HowToWiden(m, bound));
+            yield return new("bound", bound + HowToWiden(m, bound));
         if (m.Verdict == ModelVerdict.Holds || m.Simulation is not null)
             yield return new(
                 "never fired",

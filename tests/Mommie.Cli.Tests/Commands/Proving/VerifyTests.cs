@@ -45,6 +45,17 @@ public sealed class VerifyTests
         var outcome = Tool.RunWith(Programs.Counter(Programs.Failing), "verify", "-", "--format", "msbuild");
         Assert.Equal(ExitCode.Refuted, outcome.Code);
         Assert.Matches(@"(?m)^-\(14,\d+,14,\d+\): error MOM4008: Small is violated in MODEL small", outcome.Output);
+        Assert.DoesNotContain("Small is false", outcome.Output);
+    }
+
+    [Fact]
+    public void The_breakdown_calls_a_bound_what_the_summary_calls_it()
+    {
+        var text = File.ReadAllText(Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackup.mommie"));
+        Assert.Matches(
+            @"(?m)^  bound +\S",
+            Tool.RunWith(text, "verify", "-", "--model", "answered", "--verbose").Output
+        );
     }
 
     [Fact]
