@@ -27,7 +27,7 @@ let entries: CatalogueEntry list =
             "A constant, ASSUME, bound or initializer cannot be evaluated, so the MODEL is not checked. Causes \
              include a missing map key, `CHOOSE` without exactly one match, 64-bit overflow and a negative `AT MOST`."
             "MODEL m { owner = MAP{0: p1};  first = owner[1]; }"
-            "semantics.md, Steps of the reduced machine"
+            "internals/semantics.md, Steps of the reduced machine"
         entry
             "MOM4004"
             "FAULTY violates FAULTS"
@@ -42,7 +42,7 @@ let entries: CatalogueEntry list =
              counterexample may break a delivery guarantee of CITING or RETIRE that the search does not model. The \
              MODEL is undecided; its invariants are still checked."
             "PROPERTY Answered : asked LEADSTO answered   MODEL m { CHECK Answered; BOUND n < 2; }"
-            "semantics.md"
+            "internals/semantics.md"
         entry
             "MOM4006"
             "MODEL checks no property"
@@ -56,7 +56,7 @@ let entries: CatalogueEntry list =
             "The transition is disabled in every reachable state. Either the MODEL is too small, or the trigger is \
              impossible and the invariants may hold for the wrong reason."
             "TRANSITION T WHEN [R >= 4, ME, NOONE] Reply r @@{ @@}   MODEL m { R = {r1, r2, r3}; }"
-            "semantics.md"
+            "internals/semantics.md"
         entry
             "MOM4008"
             "invariant violated"
@@ -71,7 +71,7 @@ let entries: CatalogueEntry list =
              one match, a missing map key, `VALUE(NIL)`, `MIN({})`, a Byzantine node's variable, an empty quorum, \
              64-bit overflow or an order-dependent `FOREACH`."
             "Value v <- VALUE(proposed);      // proposed is NIL until Propose has fired"
-            "semantics.md, Steps of the reduced machine"
+            "internals/semantics.md, Steps of the reduced machine"
         entry
             "MOM4010"
             "ASSERT failed"
@@ -106,14 +106,14 @@ let entries: CatalogueEntry list =
              nothing more has to happen. The report explains each possible step never taken: an input or duration is \
              not FAIR, or delivery is not guaranteed."
             "PROPERTY Answered : FORALL c IN HONEST(C) : c.asked LEADSTO c.answered"
-            "semantics.md, Liveness"
+            "internals/semantics.md, Liveness"
         entry
             "MOM4015"
             "record has too many fields"
             "The checker supports Byzantine statements and quorums for records of up to 64 fields, so the MODEL is \
              not checked. Move some fields into a nested record."
             "RECORD Vote { Bool b0; Bool b1; ... Bool b64; }"
-            "semantics.md"
+            "internals/semantics.md"
         entry
             "MOM4016"
             "property holds vacuously"
@@ -130,11 +130,12 @@ let entries: CatalogueEntry list =
         entry
             "MOM4018"
             "transition may unintentionally fire only once"
-            "Each transition instance fires once per node (refraction). Only names bound by the trigger distinguish \
-             instances: arguments, records, single issuers and FOR variables. Static analysis or the search found a \
-             fired instance enabled again, with a different effect, by another record, issuer or state, or \
-             after it had been disabled. For a timer that repeats, write EVERY for AFTER. For a retry, number the \
-             attempts. If once is intended, guard the transition with a flag that its body sets and nothing clears."
+            "A transition fires once for each combination of the values that its trigger names: arguments, records, single \
+             issuers and FOR variables. This rule is called refraction. It can hide a bug, since a MODEL may hold only \
+             because a node cannot repeat a step. The warning appears when a second firing would have changed something: \
+             for another record, issuer or state, or after the trigger has been false and is true again. Name what differs \
+             in the trigger. For a timer that repeats, write EVERY instead of AFTER, and for a retry, number the attempts. \
+             If once is what you mean, say so with a flag that the body sets and nothing clears."
             "TRANSITION Take WHEN [_, ME, NOONE] Vote v @@{ count <- count + 1; @@}   (equal votes of two nodes count once)"
             "language.md, Transitions"
         entry
@@ -175,7 +176,7 @@ let entries: CatalogueEntry list =
             "In some reachable state, a guard holds only because a KNOWN finds a statement that its node has retired. \
              A running node has dropped that statement, so the transition may never fire. Invariants are unaffected."
             "RETIRE [_, _, _] Permit;   and later   WHERE KNOWN [s, ME, NOONE] Permit"
-            "semantics.md, The RETIRE check"
+            "internals/semantics.md, The RETIRE check"
         entry
             "MOM4024"
             "REACHABLE is not reached"

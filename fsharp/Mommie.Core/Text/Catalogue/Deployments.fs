@@ -127,7 +127,7 @@ let entries: CatalogueEntry list =
             "No cluster satisfies the ASSUMEs together with the deployment's constants and principals. Any proof \
              would be vacuous."
             "ASSUME f > 1; with [Constants] f = 1;"
-            "obligations.md, Premises"
+            "internals/obligations.md, Premises"
         entry
             "MOM3021"
             "unused trusted principal"
@@ -154,7 +154,7 @@ let entries: CatalogueEntry list =
             "No values satisfying an ASSUME were found for the unbound constants. A proof could be vacuous, so the \
              deployment is undecided."
             "ASSUME MAX({k, 1}) < k; with k not bound"
-            "obligations.md, Premises"
+            "internals/obligations.md, Premises"
         entry
             "MOM3025"
             "unused line"
@@ -175,7 +175,7 @@ let entries: CatalogueEntry list =
             "With these constants and conditions, the PUBLISH has no other verifier or auditor, so there is nothing \
              to prove. Check that this is intended."
             "PUBLISH [ME, PRIMARY, NOONE] when only PRIMARY publishes"
-            "obligations.md, Premises"
+            "internals/obligations.md, Premises"
         entry
             "MOM3028"
             "negative fault bound"
@@ -227,14 +227,14 @@ let entries: CatalogueEntry list =
             "No line covers a possible issuer-verifier pair or an auditor, or a trusted party is unreachable. The \
              message gives the pair and the missing line."
             "[Authentication]\nC -> R : HMAC-SHA256"
-            "obligations.md, COVER"
+            "internals/obligations.md, COVER"
         entry
             "MOM3102"
             "BIND is refuted"
             "One token is valid for two payloads, which allows a replay attack. It omits part of the payload \
              (program, deployment, epoch, issuer, V, A, record type, content) or uses a hash with collisions."
             "MECHANISM M { KEY k(issuer, verifier) HELD BY issuer, verifier; TOKEN MADE WITH k CHECKED WITH k COVERS (content); }"
-            "obligations.md, BIND"
+            "internals/obligations.md, BIND"
         entry
             "MOM3103"
             "KEYS is refuted"
@@ -242,68 +242,68 @@ let entries: CatalogueEntry list =
              it is shared across issuers, directions or deployments that the token does not distinguish. The message \
              names the key and its holders."
             "MECHANISM M { KEY k(verifier) HELD BY issuer, verifier; TOKEN MADE WITH k CHECKED WITH k; }"
-            "obligations.md, KEYS"
+            "internals/obligations.md, KEYS"
         entry
             "MOM3104"
             "VERIFY is refuted"
             "An honest verifier rejects an honest issuer's statement. Either it lacks the key, or the mechanism \
              relies on a direct channel and the statement is relayed."
             "C -> R : Plain over a channel, with OPTIMISTIC(PRIMARY)"
-            "obligations.md, VERIFY"
+            "internals/obligations.md, VERIFY"
         entry
             "MOM3105"
             "AUTHENTIC is refuted"
             "An honest receiver can accept a statement that its honest issuer never published for it. The attack \
              shows who is corrupt, which key is used and what is accepted."
             "[Authentication]\nC -> R : Plain"
-            "obligations.md, AUTHENTIC"
+            "internals/obligations.md, AUTHENTIC"
         entry
             "MOM3106"
             "AUDIT-SOUND is refuted"
             "Forged evidence can convince an honest auditor of a statement that its honest issuer never published for \
              that auditor."
             "[Non-repudiation]\nC -> R : GROUP-HMAC-SHA256"
-            "obligations.md, AUDIT-SOUND"
+            "internals/obligations.md, AUDIT-SOUND"
         entry
             "MOM3107"
             "AUDIT-TRANSFER is refuted"
             "An honest verifier accepts a statement as auditable but cannot convince an honest auditor: there is no \
              evidence, or the auditor lacks the key."
             "PUBLISH [ME, R, R] Request with MACs only"
-            "obligations.md, AUDIT-TRANSFER"
+            "internals/obligations.md, AUDIT-TRANSFER"
         entry
             "MOM3108"
             "REFERENCE is refuted"
             "Two records can have the same digest, or no honest node is required to keep the record behind a digest."
             "[References]\nOrder.m : Digest(SHA-1);"
-            "obligations.md, REFERENCE"
+            "internals/obligations.md, REFERENCE"
         entry
             "MOM3109"
             "CITE is refuted"
             "The CITING pattern does not make every verifier an auditor of the cited statement, so the evidence may \
              not convince them."
             "PUBLISH [ME, R, NOONE] Order(req, 0) CITING [c, _, NOONE] Request {{ req; }};"
-            "obligations.md, CITE"
+            "internals/obligations.md, CITE"
         entry
             "MOM3110"
             "MERGE is refuted"
             "A quorum can be miscounted. Either one token counts for two issuers, because neither it nor its key \
              identifies one, or different records share a reference and count as agreeing."
             "[References]\nReply.m : Digest(SHA-1);"
-            "obligations.md, MERGE"
+            "internals/obligations.md, MERGE"
         entry
             "MOM3111"
             "TRUST is refuted"
             "A line trusts a possibly Byzantine principal, or too few servers for its threshold. Declare the \
              principal TRUSTED, choose another, or use a mechanism without trusted parties."
             "[Non-repudiation]\nC -> * : TTP(r1)"
-            "obligations.md, TRUST"
+            "internals/obligations.md, TRUST"
         entry
             "MOM3112"
             "LIVE is refuted"
             "Delivery depends on a principal that may stop, a stage that never ends, or a batch that is never sealed."
             "[Principals]\nz : Witness;  with FAULTS { W CRASH; } and [Non-repudiation] C -> * : TTP(z)"
-            "obligations.md, LIVE"
+            "internals/obligations.md, LIVE"
         entry
             "MOM3113"
             "HANDSHAKE is refuted"
@@ -311,45 +311,45 @@ let entries: CatalogueEntry list =
              connect in that node's name and acknowledge statements, which the node then never receives. The key is \
              that of the first line between the two, even if no statement uses that line."
             "[Authentication]\nR -> S : GROUP-HMAC-SHA256;  // a member of R may be Byzantine\nS -> R : ED25519"
-            "obligations.md, HANDSHAKE"
+            "internals/obligations.md, HANDSHAKE"
         entry
             "MOM3120"
             "undecided obligation"
             "The solver reached its resource limit or failed. The obligation is not proved."
             "a resource limit of 1"
-            "obligations.md, Verdicts"
+            "internals/obligations.md, Verdicts"
         entry
             "MOM3121"
             "vacuous obligation"
             "The obligation's premises are contradictory, so it does not count as proved."
             "no known example"
-            "obligations.md, Premises"
+            "internals/obligations.md, Premises"
         entry
             "MOM3122"
             "unsupported feature"
             "The prover does not support a feature that this deployment uses. The obligation is undecided."
             "[Dissemination]\nC -> R : OPTIMISTIC(primary(view)) 1ms"
-            "obligations.md"
+            "internals/obligations.md"
         entry
             "MOM3123"
             "nothing to prove"
             "The program publishes nothing for the deployment to carry. The verdict is undecided."
             "PROGRAM Empty"
-            "obligations.md, Verdicts"
+            "internals/obligations.md, Verdicts"
         entry
             "MOM3124"
             "stronger than necessary"
             "The proof also succeeds with a cheaper mechanism here, or without this line. This is only advice. Each \
              suggestion was proved separately, so verify again if you combine them."
             "R -> C : RSA, for a Reply that nobody audits"
-            "obligations.md"
+            "internals/obligations.md"
         entry
             "MOM3130"
             "solver not found"
             "Neither the Z3 library nor `z3` on the PATH is available, or the `--solver` program cannot start. Run \
              `mommie doctor`."
             "mommie verify Program.mommie --solver /nowhere"
-            "obligations.md, Solvers"
+            "internals/obligations.md, Solvers"
         entry
             "MOM3140"
             "no deployment meets an obligation"

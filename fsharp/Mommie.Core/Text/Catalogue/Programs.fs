@@ -49,7 +49,8 @@ let private patterns =
             "PROGRAM P\nROLE Node N;\nRECORD X { Int n; }\nNODE Node IN N {\n  TRANSITION T WHEN [q N >= 2, ME, NOONE] X {{ WHERE ME IN q; }}\n}"
             "MOM2310",
             "ME as the verifier of PUBLISHED",
-            "Properties have no local node. Write `_`, which matches every statement.",
+            "A property has no local node, so ME means nothing there. In the verifier slot of PUBLISHED, write `_` to match \
+             every statement, or a principal to match only the statements that name it as a verifier.",
             "PROGRAM P\nROLE Node N;\nRECORD X { Int n; }\nINVARIANT I : HONEST(N) == N => PUBLISHED [_, ME, _] X"
             "MOM2311",
             "invalid issuer slot",
@@ -164,8 +165,9 @@ let private models =
             "PROGRAM P\nROLE Node N;\nCONST Int f;\nRECORD X { Int n; }\nMODEL m { N = {a, b}; f = 1; LIES X x {{ n == *; }} }"
             "MOM2611",
             "duplicate MODEL item",
-            "FAULTY, INT, TIMELY and EXTERN FREE may appear once per MODEL, `INPUT i AT MOST` once per input, and \
-             `LIES X` once per record. CHECK lists each property once.",
+            "FAULTY, INT, SEQ, DEPTH, RESTARTS, DUPLICATES, START, TIMELY and EXTERN FREE may each appear once in a MODEL. \
+             `INPUT i AT MOST` may appear once for each input, and with FOR once for each of its principals. `LIES X` may \
+             appear once for each record, and CHECK may list each property once.",
             "PROGRAM P\nROLE Node N;\nCONST Int f;\nMODEL m { N = {a, b}; f = 1; INT 0 .. 1; INT 0 .. 2; }"
             "MOM2612",
             "circular constants",

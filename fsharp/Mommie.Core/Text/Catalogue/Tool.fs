@@ -59,7 +59,7 @@ let entries: CatalogueEntry list =
             "unknown reduction"
             "The message lists the names that `--no-reduce` accepts."
             "mommie verify --no-reduce everything Program.mommie"
-            "reductions.md"
+            "internals/reductions.md"
         entry
             "MOM8009"
             "interrupted"

@@ -200,7 +200,7 @@ let typed (ctx: Context) (infer: Infer) (scope: Scope) (p: Plan) : M.Pattern =
             "MOM2310"
             at
             "a property has no local node, so that ME is nobody here"
-            "Write '_', which matches every statement."
+            "Write '_' to match every statement, or a principal to match those that name it as a verifier."
     | _ -> ()
 
     let whereScope =

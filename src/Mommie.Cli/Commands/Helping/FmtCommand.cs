@@ -4,7 +4,7 @@ using Mommie.Cli.Rendering;
 
 namespace Mommie.Cli.Commands;
 
-/// <summary><c>mommie fmt FILES</c>: programs and deployments in their canonical form.</summary>
+/// <summary><c>mommie fmt FILES</c>: programs, proof files and deployments in their canonical form.</summary>
 internal static class FmtCommand
 {
     /// <summary>The command.</summary>
@@ -21,7 +21,7 @@ internal static class FmtCommand
         {
             Description = "List unformatted files without changing them; exit with code 1 if there are any",
         };
-        var command = new Command("fmt", "Format programs and deployments") { files, check };
+        var command = new Command("fmt", "Format programs, proof files and deployments") { files, check };
         command.SetAction(parse =>
             session.Run(
                 parse,

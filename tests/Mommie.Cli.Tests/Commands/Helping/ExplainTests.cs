@@ -74,7 +74,7 @@ public sealed class ExplainTests
 
     [Theory]
     [InlineData("traces.md")]
-    [InlineData("obligations.md#audit-sound")]
+    [InlineData("internals/obligations.md#audit-sound")]
     [InlineData("deployment.md#constants-and-principals")]
     public void The_page_links_to_the_manual(string link) =>
         Assert.Contains($" [More]({link}).\n", Tool.Run("explain", "--markdown").Output);
