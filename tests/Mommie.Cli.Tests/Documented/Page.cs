@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 
 namespace Mommie.Cli.Tests.Documented;
@@ -17,6 +18,9 @@ internal sealed record Command(int Line, string Text, IReadOnlyList<string> Outp
     /// <summary>The reason for which it is not run.</summary>
     internal string? NotRun { get; init; }
 
+    /// <summary>The exit code that it must have if the page shows no output.</summary>
+    internal int Exits { get; init; }
+
     /// <summary>Whether every figure may be another one.</summary>
     internal bool FiguresVary { get; init; }
 
@@ -26,8 +30,8 @@ internal sealed record Command(int Line, string Text, IReadOnlyList<string> Outp
 
 /// <summary>
 /// Reads pages. A file stands behind its name in backquotes, a change behind the name of its file, a command behind <c>$</c> in a
-/// block <c>console</c>, and its output under it. Comments right above the block say <c>not run: REASON</c> and <c>figures vary</c>.
-/// A command in running text or in a table stands in backquotes; the comment that says why it is not run stands on its line.
+/// block <c>console</c>, and its output under it. Comments right above the block say <c>not run: REASON</c>, <c>figures vary</c>
+/// and <c>exits N</c>. A command in running text or in a table stands in backquotes, and its comments stand on its line.
 /// </summary>
 internal static partial class Page
 {
@@ -58,6 +62,7 @@ internal static partial class Page
                                 c with
                                 {
                                     NotRun = ReasonIn(remarks),
+                                    Exits = ExitCodeIn(remarks),
                                     FiguresVary = remarks.Contains("<!-- figures vary -->"),
                                 }
                             )
@@ -80,6 +85,11 @@ internal static partial class Page
 
     private static string? ReasonIn(string text) =>
         NotRun().Match(text) is { Success: true } match ? match.Groups["reason"].Value : null;
+
+    private static int ExitCodeIn(string text) =>
+        Exits().Match(text) is { Success: true } match
+            ? int.Parse(match.Groups["code"].Value, CultureInfo.InvariantCulture)
+            : 0;
 
     private static string Marked(string[] lines, char mark) =>
         string.Concat(lines.Where(l => l.StartsWith(mark)).Select(l => l[1..] + "\n"));
@@ -109,7 +119,12 @@ internal static partial class Page
                         .Matches(line)
                         .Select(quote => quote.Groups["text"].Value.Replace("\\|", "|"))
                         .Where(quote => CommandLine().IsMatch(quote))
-                        .Select(quote => new Command(i + 1, quote, []) { NotRun = ReasonIn(line), IsQuoted = true })
+                        .Select(quote => new Command(i + 1, quote, [])
+                        {
+                            NotRun = ReasonIn(line),
+                            Exits = ExitCodeIn(line),
+                            IsQuoted = true,
+                        })
             );
     }
 
@@ -124,6 +139,9 @@ internal static partial class Page
 
     [GeneratedRegex("<!-- not run: (?<reason>.*?) -->")]
     private static partial Regex NotRun();
+
+    [GeneratedRegex("<!-- exits (?<code>[0-9]+) -->")]
+    private static partial Regex Exits();
 
     [GeneratedRegex("`(?<text>[^`]+)`")]
     private static partial Regex Quote();

@@ -42,11 +42,8 @@ public sealed partial class PageTests
                     break;
                 case Command command when IsRun(command):
                     var (code, output) = await run.RunAsync(command.Text, TestContext.Current.CancellationToken);
-                    // What is shown may be an error; nothing else may end in one.
                     Assert.True(
-                        command.Output.Count > 0
-                            ? Matches(command.Output, output, command.FiguresVary)
-                            : code is 0 or (int)ExitCode.Refuted or (int)ExitCode.Undecided,
+                        IsAsShown(command, code, output),
                         $"{page}, line {command.Line}: {command.Text}\nends with {code} and prints\n{output}"
                     );
                     break;
@@ -95,6 +92,21 @@ public sealed partial class PageTests
         Assert.False(Matches(["small  57  162"], "small  57  163\n"));
         Assert.False(Matches(["a"], "a\nb\n"));
     }
+
+    [Theory]
+    [InlineData("```console\n$ mommie verify P.mommie\n```\n", 0)]
+    [InlineData("<!-- exits 1 -->\n<!-- figures vary -->\n```console\n$ mommie verify P.mommie\n```\n", 1)]
+    [InlineData("Run `mommie verify P.mommie` <!-- exits 3 --> first.\n", 3)]
+    [InlineData("<!-- exits 3 -->\nRun `mommie verify P.mommie` first.\n", 0)]
+    public void A_command_without_output_exits_with_0_or_as_marked(string page, int expected)
+    {
+        var command = Assert.IsType<Command>(Assert.Single(Page.Read(page)));
+        Assert.Equal([expected], Enumerable.Range(0, 5).Where(code => IsAsShown(command, code, "")));
+    }
+
+    // Output that is shown may be that of an error. Without it, only a marker tells the reader's failure from the expected one.
+    private static bool IsAsShown(Command command, int code, string output) =>
+        command.Output.Count > 0 ? Matches(command.Output, output, command.FiguresVary) : code == command.Exits;
 
     private static void Nothing(IEnumerable<string> problems)
     {

@@ -16,7 +16,7 @@ public sealed class SecondServiceBugTests
     )]
     [InlineData("Raft", " && termAt(applied) == term }", " }", "successor", "FirstRead is violated")]
     [InlineData("Raft", " || a.matched > GET(acked, f, 0))", ")", "revival", "Answered is violated")]
-    [InlineData("Pbft", "STABLE VAR Int reserved", "VAR Int reserved", "restart", " is violated")]
+    [InlineData("Pbft", "STABLE VAR Int reserved", "VAR Int reserved", "restart", "FreshStamps is violated")]
     [InlineData("Pbft", "&& p.v >= GET(report(), p.n, -1)", "", "views", "evaluation error in Reprepare")]
     public void A_planted_bug_is_found(string protocol, string correct, string faulty, string model, string finding)
     {

@@ -39,14 +39,26 @@ public sealed class InductionVerdictTests
     public void The_false_invariant_of_two_phase_commit_is_refuted() =>
         Assert.Equal(ProofVerdict.Refuted, Prove(Spec("TwoPhase/TwoPhase"), 120, "SomebodyKnows").Single().Verdict);
 
-    [Fact]
-    public void At_least_ten_protocols_from_the_literature_are_proved()
+    [Theory]
+    [InlineData("BenOrRound")]
+    [InlineData("Bosco", "FallbackAgrees")]
+    [InlineData("Crusader")]
+    [InlineData("DistributedLock")]
+    [InlineData("FastPay")]
+    [InlineData("ImbsRaynal", "Agreement")]
+    [InlineData("LeaderElection")]
+    [InlineData("LockServer")]
+    [InlineData("ShardedStore")]
+    [InlineData("SignedEcho")]
+    [InlineData("SrikanthToueg")]
+    [InlineData("TicketLock")]
+    public void A_protocol_from_the_literature_is_proved(string program, string? mayStayUndecided = null)
     {
-        var programs = Directory.GetFiles(Repository.PathOf("tests", "cases", "proving", "literature"), "*.mommie");
-        var unproved = programs
-            .Where(path => Prove(path, 120).Any(claim => claim.Verdict != ProofVerdict.Proved))
-            .Select(Path.GetFileName)
-            .ToList();
-        Assert.True(programs.Length - unproved.Count >= 10, $"not proved: {string.Join(", ", unproved)}");
+        var claims = Prove(Repository.PathOf("tests", "cases", "proving", "literature", program + ".mommie"), 120);
+        Assert.NotEmpty(claims);
+        Assert.All(
+            claims.Where(claim => claim.Invariant != mayStayUndecided || claim.Verdict != ProofVerdict.Undecided),
+            claim => Assert.True(claim.Verdict == ProofVerdict.Proved, $"{claim.Invariant}: {claim.Obstacle?.Message}")
+        );
     }
 }
