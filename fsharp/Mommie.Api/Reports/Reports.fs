@@ -99,7 +99,7 @@ type Violation =
         Trace: IReadOnlyList<TraceStep>
         /// How many steps lead to the cycle of a run without end; -1 of a run that ends.
         Cycle: int
-        /// The text of the trace file (docs/traces.md); empty where the run is not known.
+        /// The text of the trace file (docs/internals/trace-format.md); empty where the run is not known.
         Recorded: string
     }
 

@@ -6,7 +6,7 @@ using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime;
 
-/// <summary>The lines of a trace of real nodes, as docs/traces.md has them.</summary>
+/// <summary>The lines of a trace of real nodes, as docs/internals/trace-format.md has them.</summary>
 /// <param name="text">A value as the language writes it.</param>
 internal sealed class TraceLines(Func<object?, string> text)
 {

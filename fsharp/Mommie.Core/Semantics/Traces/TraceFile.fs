@@ -1,4 +1,4 @@
-/// Trace files: JSON lines, first what the run is of, then a line per step. docs/traces.md describes every field.
+/// Trace files: JSON lines, first what the run is of, then a line per step. docs/internals/trace-format.md has the fields.
 module Mommie.Core.Semantics.TraceFile
 
 open System

@@ -120,14 +120,14 @@ let entries: CatalogueEntry list =
             "The gate fails if there is no `manifest.json` in or below DIR. `mommie gate --update DIR` writes one \
              beside every program."
             "mommie gate empty-directory"
-            "commands.md, gate"
+            "gate.md"
         entry
             "MOM8102"
             "malformed manifest"
             "The manifest is not JSON, or the named key is unknown, missing or of the wrong type. Fix or delete the \
              file: `--update` will not overwrite it, since manual edits would be lost."
             """{ "programs": [ { "file": 7 } ] }"""
-            "commands.md, gate"
+            "gate.md"
         entry
             "MOM8103"
             "verdict changed"
@@ -135,87 +135,87 @@ let entries: CatalogueEntry list =
              shows the counterexample or attack: fix that. Only if the change is intended, run `mommie gate --update \
              DIR`, which names each changed verdict."
             "a manifest that expects \"holds\" of a MODEL that is violated"
-            "commands.md, gate"
+            "gate.md"
         entry
             "MOM8104"
             "state count changed"
             "A MODEL's distinct states, depth or unfired transitions differ from the manifest, so the program, MODEL \
              or checker behaves differently."
             "a manifest with \"distinctStates\": 1 for a larger MODEL"
-            "commands.md, gate"
+            "gate.md"
         entry
             "MOM8105"
             "generated file is edited or stale"
-            "Committed TLA+ and proofs must match regenerated output byte for byte. Refresh them with `mommie gate \
-             --update DIR`."
+            "The TLA+ or SMT that a program generates differs from its hash in the manifest, or from the committed \
+             copy. If you meant to change it, run `mommie gate --update DIR`. `--emit` writes the text to compare."
             "a changed line in a committed .smt2 file"
-            "commands.md, gate"
+            "gate.md"
         entry
             "MOM8106"
             "listed file is missing"
             "The manifest names a program, deployment, TLA+ module or proof that does not exist."
             "a deleted .smt2 file"
-            "commands.md, gate"
+            "gate.md"
         entry
             "MOM8107"
             "orphaned file"
             "Nothing generates this TLA+ module or proof. Delete it, or add its source to the manifest."
             "an extra .tla file in a tla directory"
-            "commands.md, gate"
+            "gate.md"
         entry
             "MOM8108"
             "not listed in any manifest"
             "Every program, MODEL and deployment must be listed, so that deleting an entry cannot make the gate pass. \
              Run `mommie gate --update DIR`."
             "a .deploy file that no manifest names"
-            "commands.md, gate"
+            "gate.md"
         entry
             "MOM8109"
             "vacuous obligation"
             "The obligation's premises are contradictory, so its proof does not count. The usual cause is an \
              unsatisfiable ASSUME."
             "ASSUME COUNT(R) == 1; ASSUME COUNT(R) == 2;"
-            "commands.md, gate"
+            "gate.md"
         entry
             "MOM8110"
             "solvers disagree"
             "A second solver gave the opposite answer. Do not rely on the proof, and please report it."
             "z3 says unsat, and cvc5 says sat"
-            "commands.md, gate"
+            "gate.md"
         entry
             "MOM8111"
             "second solver did not confirm"
             "The second solver timed out or answered unknown, which neither confirms nor contradicts the proof."
             "cvc5 says unknown, and z3 says unsat"
-            "commands.md, gate"
+            "gate.md"
         entry
             "MOM8112"
             "proofs from another solver version"
             "Proof texts and verdicts were compared. The lines each proof uses were not, because solver versions may \
              choose different minimal unsat cores."
             "proofs written with z3 4.12.2, checked with z3 4.8.12"
-            "commands.md, gate"
+            "gate.md"
         entry
             "MOM8113"
             "manifest from an earlier version"
             "An earlier mommie counted states or generated files differently. The verdicts match, so the gate passes. \
              After `mommie gate --update DIR`, every difference is an error again."
             "a version 1 manifest with outdated state counts"
-            "commands.md, gate"
+            "gate.md"
         entry
             "MOM8114"
             "stored proof no longer holds"
             "The manifest lists this invariant as proved, but the stored lemmas do not prove it for the current \
              program. The gate never infers lemmas. Run `mommie prove` to see why, then `mommie gate --update DIR`."
             "a weakened guard in a program whose manifest entry has \"proved\": [\"Agreement\"]"
-            "commands.md, gate"
+            "gate.md"
         entry
             "MOM8115"
             "vacuity changed"
             "A property or LIES is vacuous in a MODEL where the manifest says it is not, or the reverse. A vacuous \
              property holds without testing anything, so find out why before you run `mommie gate --update DIR`."
             "a changed guard after which the left side of a LEADSTO is never true"
-            "commands.md, gate"
+            "gate.md"
         entry
             "MOM9001"
             "internal error"
