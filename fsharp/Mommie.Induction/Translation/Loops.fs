@@ -89,7 +89,7 @@ let carried
     (name: string, entry: Value)
     : Value =
     let unknown () : Value =
-        let construct = $"{name}, which this FOREACH reads or writes more than once"
+        let construct = $"{name} (which this FOREACH reads or writes more than once)"
 
         if (Proofs.invariantsOf body).IsEmpty then
             Scalar(approximate env loop.Span construct (sortOfValue entry))
