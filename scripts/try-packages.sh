@@ -47,7 +47,8 @@ step dotnet new mommie-service -n Shop
 step dotnet build Shop
 cd Shop
 step dotnet test --project Tests
-[ "$(cat ./*.cs | wc -l)" -lt 120 ] || { echo "FAILED: the template has 120 lines of C# or more"; exit 1; }
+# The third file only parses HTTP requests.
+[ "$(cat Program.cs KeyValueStore.cs | wc -l)" -lt 80 ] || { echo "FAILED: the service takes 80 lines or more"; exit 1; }
 
 # serve NAME ARGUMENTS...: starts the service in the background, and notes its process and address.
 serve() {
