@@ -49,7 +49,7 @@ public sealed partial class GlossaryTests
     }
 
     [Theory]
-    [InlineData("refration", "the glossary has no 'refration'", "The nearest is refraction.")]
+    [InlineData("refration", "the glossary has no 'refration'", "The nearest are refraction and reduction.")]
     [InlineData("coverage", "the glossary has no 'coverage'", "The nearest is lie coverage.")]
     [InlineData("zzz", "the glossary has no 'zzz'", "`mommie explain` lists all codes and concepts.")]
     public void An_unknown_word_names_the_nearest(string word, string message, string mend)
