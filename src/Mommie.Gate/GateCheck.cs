@@ -249,7 +249,7 @@ internal sealed class GateCheck(GateRun run)
                 run.Find("MOM8106", path, "this generated file is missing");
             else if (
                 committed.Text == text
-                || (manifest.KeepsHashes && TlaExample.IsEquivalent(path, committed.Text, text))
+                || (manifest.KeepsHashes && KeptCopy.IsEquivalent(path, committed.Text, text))
             )
                 continue;
             else if (
@@ -257,6 +257,13 @@ internal sealed class GateCheck(GateRun run)
                 && CertificateComparison.OtherSolver(committed.Text, text) is { } other
             )
                 Remark("MOM8112", path, $"written by {other}: cores were not compared");
+            else if (manifest.KeepsHashes)
+                run.Refuse(
+                    "MOM8105",
+                    path,
+                    "this copy differs from what its program generates",
+                    "`mommie gate --update` rewrites it."
+                );
             else
                 Differs(path, committed.Text, text);
         }

@@ -269,7 +269,7 @@ internal sealed class GateRun(
     )
     {
         var canonical = manifest.KeepsHashes ? Work.Until(cancel, () => TlaEmitter.EmitCanonical(source)) : null;
-        // The canonical text is all on one line, so errors are reported from the program as it is written.
+        // The canonical text has other line numbers, so errors are reported from the program as it is written.
         var tla =
             canonical is null || canonical.Diagnostics.Any(IsError) || needsText || EmitDirectory is not null
                 ? Work.Until(cancel, () => TlaEmitter.Emit(source, []))
@@ -300,7 +300,8 @@ internal sealed class GateRun(
     }
 
     /// <summary>Completes a program that has no errors: counts its outputs, checks <c>keep</c>, and serves <c>--emit</c>.</summary>
-    internal void Conclude(Manifest manifest, string program, ProgramOutputs outputs)
+    /// <returns>Whether each pattern of <c>keep</c> matches an output.</returns>
+    internal bool Conclude(Manifest manifest, string program, ProgramOutputs outputs)
     {
         GeneratedFiles += outputs.Hashes.Keys.Count(name => !outputs.Keeps(name));
         foreach (var pattern in outputs.UnmatchedPatterns)
@@ -308,9 +309,10 @@ internal sealed class GateRun(
                 "MOM8106",
                 manifest.Path,
                 $"{Path.GetFileName(program)}: \"keep\" lists {pattern}, but the program generates no such file",
-                "Use a name from the program's \"hashes\", or remove it from \"keep\"."
+                "Correct or remove the name; `mommie gate --emit DIR` writes every file that can be kept."
             );
-        Inspection.Write(this, program, outputs);
+        Inspection.Write(this, manifest, program, outputs);
+        return !outputs.UnmatchedPatterns.Any();
     }
 
     // A violation too deep for a search is looked for by walks: they hold the verdict and the property.

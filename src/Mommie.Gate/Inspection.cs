@@ -3,33 +3,42 @@ namespace Mommie.Gate;
 /// <summary><c>gate --emit DIR</c>: writes the full text of every output, committed or not.</summary>
 internal static class Inspection
 {
-    /// <summary>Writes a program's outputs to a directory named like its file, below <see cref="GateRun.EmitDirectory"/>.</summary>
-    internal static void Write(GateRun run, string program, ProgramOutputs outputs)
+    // Committed copies begin like emitted ones. Replacing them would turn a red gate green, so only a marked folder is reused.
+    private const string Marker = ".emitted";
+
+    /// <summary>Writes a program's outputs to a folder named like its file, below <see cref="GateRun.EmitDirectory"/>.</summary>
+    internal static void Write(GateRun run, Manifest manifest, string program, ProgramOutputs outputs)
     {
         if (run.EmitDirectory is not { } root || outputs.Files.Count == 0)
             return;
-        var relative = Path.GetRelativePath(GateRun.Own(run.Root), Path.ChangeExtension(program, null));
-        // A manifest may list a program outside the gate's directory.
-        var folder = Path.Combine([root, .. relative.Replace('\\', '/').Split('/').Where(part => part != "..")]);
-        var written = 0;
-        foreach (var file in outputs.Files)
+        var folder = Below(root, Path.GetRelativePath(GateRun.Own(run.Root), Path.ChangeExtension(program, null)));
+        var files = outputs.Files.Select(file => (Path: Below(folder, file.Name), file.Text)).ToList();
+        var isMarked = File.Exists(Path.Combine(folder, Marker));
+        var isForeign = isMarked
+            ? files.Exists(file => File.Exists(file.Path) && !Ownership.IsGenerated(run.Disk, file.Path))
+            : Directory.Exists(folder)
+                && (Directory.EnumerateFiles(folder).Any() || files.Exists(file => File.Exists(file.Path)));
+        if (
+            isForeign
+            || (manifest.Proofs is { } proofs && ProofFolders.Contains(GateRun.Proofs(manifest, proofs), folder))
+        )
         {
-            var path = Path.Combine(folder, file.Name);
-            if (!ProofFolders.Contains(folder, path) || (File.Exists(path) && !Ownership.IsGenerated(run.Disk, path)))
-            {
-                run.Refuse(
-                    "MOM8004",
-                    path,
-                    "--emit would replace a file that is not its own",
-                    "Name another directory."
-                );
-                continue;
-            }
-
-            run.Disk.Write(path, file.Text);
-            written++;
+            run.Refuse(
+                "MOM8004",
+                folder,
+                "--emit needs this folder, but it holds other files or belongs to a manifest",
+                "Name a new directory."
+            );
+            return;
         }
 
-        run.Lines.Add($"  emitted {Words.Count(written, "file")} to {folder}");
+        run.Disk.Write(Path.Combine(folder, Marker), "");
+        foreach (var (path, text) in files)
+            run.Disk.Write(path, text);
+        run.Lines.Add($"  emitted {Words.Count(files.Count, "file")} to {folder}");
     }
+
+    // A manifest may list files outside its directory.
+    private static string Below(string directory, string relative) =>
+        Path.Combine([directory, .. relative.Replace('\\', '/').Split('/').Where(part => part != "..")]);
 }

@@ -16,9 +16,14 @@ internal sealed class ManifestReader
     private ManifestReader(string path) => this.path = path;
 
     /// <summary>The manifests below a directory, without the files of that name that are none or cannot be read.</summary>
-    internal static IEnumerable<Manifest> ReadableBelow(Files disk, string directory)
+    internal static IEnumerable<Manifest> ReadableBelow(Files disk, string directory, int depth = int.MaxValue)
     {
-        var options = new EnumerationOptions { RecurseSubdirectories = true, MatchCasing = MatchCasing.CaseSensitive };
+        var options = new EnumerationOptions
+        {
+            RecurseSubdirectories = true,
+            MaxRecursionDepth = depth,
+            MatchCasing = MatchCasing.CaseSensitive,
+        };
         return Directory
             .EnumerateFiles(GateRun.Own(directory), Manifest.FileName, options)
             .Order(StringComparer.Ordinal)

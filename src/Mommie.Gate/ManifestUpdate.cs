@@ -72,7 +72,7 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
             proofsAsFound: false
         );
         programNames.Add(report.ProgramName);
-        if (entry is not null)
+        if (entry is not null && !HasHashes(entry))
         {
             var folder = Path.Combine(ProofRoot, report.ProgramName);
             accounted.UnionWith(
@@ -98,10 +98,12 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
                 Hashes = outputs.Hashes,
             }
         );
-        if (report.Verdict != Verdict.Error)
-            run.Conclude(manifest, program, outputs);
-        return IsDecided(program, report) && isProved && report.Verdict != Verdict.Error;
+        var isValid = report.Verdict != Verdict.Error && run.Conclude(manifest, program, outputs);
+        return IsDecided(program, report) && isProved && isValid;
     }
+
+    // Its scripts were not committed, so a file under such a name may be the user's. The key "hashes" is changed by hand.
+    private static bool HasHashes(ProgramEntry entry) => entry.Hashes.Count > 0;
 
     private bool ProveInvariants(ProgramEntry? entry, VerifyReport report, ProgramOutputs outputs)
     {
@@ -202,8 +204,14 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
         return Path.GetRelativePath(ProofRoot, file).Replace('\\', '/').Split('/', 2) is [var program, var name]
             && programNames.Contains(program)
             && !Ownership.IsBehindLink(ProofRoot, file)
-            && (name == ProofFiles.List || StoredProofs.HasTheirName(name) || WasDeployment(name));
+            && (name == ProofFiles.List || (StoredProofs.HasTheirName(name) && MayHaveProved) || WasDeployment(name));
     }
+
+    // Hashes still show a "proved" list that was just removed. If they show none, the lemmas are another manifest's.
+    private bool MayHaveProved =>
+        old is null
+        || !old.KeepsHashes
+        || old.Programs.Any(p => !HasHashes(p) || p.Hashes.Keys.Any(HashChanges.IsInvariantProof));
 
     private bool WasDeployment(string proof) =>
         (old?.Programs ?? [])

@@ -9,7 +9,6 @@ internal static class ManifestWriter
     internal static string Text(Manifest manifest) =>
         JsonText.Object(json =>
         {
-            // A manifest that keeps text stays readable for the releases that know no hashes.
             json.WriteNumber("version", manifest.KeepsHashes ? 3 : 2);
             json.WriteNumber("semantics", manifest.Semantics);
             if (manifest.KeepsHashes)

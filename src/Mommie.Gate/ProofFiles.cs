@@ -74,8 +74,8 @@ internal static class ProofFiles
     }
 
     /// <summary>
-    /// For each deployment, its script and the verdict of each obligation. Cores and the assumptions in them are left out: a
-    /// solver chooses among several, and a hash must not depend on its version.
+    /// For each deployment, its script, and each obligation's verdict and premises. An obligation may share the script of
+    /// another, which then does not show what it assumes. Cores are left out, since they depend on the solver's version.
     /// </summary>
     internal static IEnumerable<EmittedFile> Canonical(
         IReadOnlyList<(string Name, DeploymentReport Report)> deployments
@@ -85,7 +85,9 @@ internal static class ProofFiles
         {
             if (Obligations(report) is not var (found, all))
                 continue;
-            var verdicts = all.Select(o => $"{o["id"]} {o["site"]} {o["about"]} {o["verdict"]} {TextOf(o)}\n");
+            var verdicts = report.Obligations.Select(o =>
+                $"{o.Id}\n{o.Site}\n{o.Claim}\n{Words.Of(o.Verdict)}\n{string.Join('\n', o.Premises)}\n\n"
+            );
             yield return new(name + ".smt2", Joined(found, all, report.Certificate) + string.Concat(verdicts));
         }
     }

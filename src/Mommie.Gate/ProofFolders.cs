@@ -8,6 +8,9 @@ namespace Mommie.Gate;
 /// <param name="existing">The manifests below it, which keep their own.</param>
 internal sealed class ProofFolders(Files disk, string root, IEnumerable<Manifest> existing)
 {
+    // Bounds the search for other manifests, since the directory above the gate's may be a whole home directory.
+    private const int NearbyDepth = 4;
+
     private static readonly string[] RepositoryMarkers = [".git", ".hg", ".jj", ".svn"];
 
     private readonly List<string> taken = [.. FoldersOf(existing)];
@@ -21,9 +24,9 @@ internal sealed class ProofFolders(Files disk, string root, IEnumerable<Manifest
     {
         var own = Full(folder);
         var preferred = Path.Combine(Home(), "proofs", Path.GetFileName(own));
-        // The manifests of another DIR may have chosen it.
-        if (Directory.Exists(preferred))
-            taken.AddRange(FoldersOf(ManifestReader.ReadableBelow(disk, Home())));
+        // The manifests of another DIR may have chosen it, and one that keeps hashes need not have created it.
+        var depth = Directory.Exists(preferred) ? int.MaxValue : NearbyDepth;
+        taken.AddRange(FoldersOf(ManifestReader.ReadableBelow(disk, Home(), depth)));
         var chosen = Enumerable
             .Range(1, int.MaxValue)
             .Select(n => n == 1 ? preferred : $"{preferred}-{n}")

@@ -68,7 +68,7 @@ internal sealed class StoredProofs(
                 "MOM8106",
                 SourceSpan.WholeFile(path),
                 "the manifest lists proved invariants, but this file is missing",
-                Refresh
+                "If it exists in your working copy, commit it. Otherwise " + Refresh
             );
         if (Lemmas() is not { } lemmas)
             return;
@@ -168,7 +168,9 @@ internal sealed class StoredProofs(
 
     private bool IsScriptCurrent(string lemmas) =>
         disk.TryRead(ScriptPath) is { } script
-        && InvariantCertificate.IsCurrent(program, invariants, lemmas, script.Text);
+        && new[] { lemmas, written is null ? lemmas : InvariantCertificate.DocumentedLemmasOf(written) }.Any(text =>
+            InvariantCertificate.IsCurrent(program, invariants, text, script.Text)
+        );
 
     private void Record(VerifyReport report, Func<ClaimReport, (string Code, string Message, string Fix)> failure)
     {

@@ -188,7 +188,8 @@ internal static class Samples
             false,
             "(assert true)\n",
             "z3 4.8.12",
-            [new AttackMessage(2, "r1", "r2", "Request", "c")]
+            [new AttackMessage(2, "r1", "r2", "Request", "c")],
+            []
         );
 
     internal static ObligationReport Proved { get; } =
@@ -212,6 +213,7 @@ internal static class Samples
             false,
             "(assert false)\n",
             "z3 4.8.12",
+            [],
             []
         );
 

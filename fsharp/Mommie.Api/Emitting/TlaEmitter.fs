@@ -36,11 +36,11 @@ type TlaEmitter =
                 Diagnostics = Convert.diagnostics (loaded.Diagnostics @ problems)
             }
 
-    /// Emits every MODEL as if the program stood on one line without comments, so that the text depends on its syntax tree
+    /// Emits every MODEL as if the program had no comments and hardly a line break, so that the text depends on its syntax tree
     /// alone. Masking line numbers afterwards would not do: they stand in strings, and their width moves line breaks.
     static member EmitCanonical(source: SourceText) : EmitReport =
         match (Load.program source).Written with
         | None -> TlaEmitter.Emit(source, [||])
         | Some program ->
-            let text = Syntax.Printer.printProgram program |> Convert.withoutDocComments
+            let text = Syntax.Printer.printProgram program |> Convert.withoutLayout
             TlaEmitter.Emit({ source with Text = text }, [||])

@@ -67,8 +67,12 @@ type InvariantCertificate =
     /// The derived lemmas, for `ProveOptions.StoredLemmas`.
     static member LemmaFile = "invariants.lemmas"
 
-    /// What stands for the lemmas of a proof file in `IsCurrent`: its text, whatever the layout and the line comments.
+    /// What stands for the lemmas of a proof file in `IsCurrent`: its text, whatever the layout and the comments.
     static member LemmasOf(proof: SourceText) : string =
+        InvariantCertificate.DocumentedLemmasOf proof |> Convert.withoutDocComments
+
+    /// The same with its doc comments, as the scripts of 0.4.0 cover it.
+    static member DocumentedLemmasOf(proof: SourceText) : string =
         match Syntax.Parser.parseProof proof.Path proof.Text with
         | Some tree, _ -> Syntax.Printer.printProof tree
         | None, _ -> proof.Text
@@ -108,7 +112,7 @@ type InvariantCertificate =
             lemmas.Split '\n'
             |> Seq.filter (fun line -> not (line.TrimStart().StartsWith ';'))
             |> String.concat "\n"
-            |> Convert.withoutDocComments
+            |> Convert.withoutLayout
 
         match (Load.program source).Written with
         | Some program -> fingerprint program proved significant ""

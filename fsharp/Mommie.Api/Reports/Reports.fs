@@ -341,6 +341,8 @@ type ObligationReport =
         Solver: string
         /// The messages of the attack, in order.
         Messages: IReadOnlyList<AttackMessage>
+        /// All lines and assumptions that a proof may use. `Smt` may be another obligation's, and name that one's.
+        Premises: IReadOnlyList<string>
     }
 
 /// A PROPERTY, and a MODEL that checks it.

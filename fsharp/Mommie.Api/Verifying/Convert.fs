@@ -340,9 +340,21 @@ let model
             | None -> null
     }
 
-/// A printed program or proof file on one line. The printer puts doc comments on lines of their own, and drops all others.
+/// A printed program or proof file without its doc comments, which the printer puts on lines of their own.
 let withoutDocComments (printed: string) : string =
     printed.Split '\n'
+    |> Seq.filter (fun line -> not (line.TrimStart().StartsWith("///", System.StringComparison.Ordinal)))
+    |> String.concat "\n"
+
+/// The same with as few line breaks as keep its meaning. The grammar depends on only one: after a pattern, `STABLE VAR`
+/// must begin a line, or STABLE is the pattern's binder.
+let withoutLayout (printed: string) : string =
+    (withoutDocComments printed).Split '\n'
     |> Seq.map _.Trim()
-    |> Seq.filter (fun line -> line <> "" && not (line.StartsWith("///", System.StringComparison.Ordinal)))
+    |> Seq.filter (fun line -> line <> "")
+    |> Seq.map (fun line ->
+        if line.StartsWith("STABLE VAR ", System.StringComparison.Ordinal) then
+            "\n" + line
+        else
+            line)
     |> String.concat " "

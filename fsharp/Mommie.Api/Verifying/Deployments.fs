@@ -85,6 +85,7 @@ let private obligation
                     Text = r.Edit.Text
                 })
         Vacuous = not o.PremisesSatisfiable
+        Premises = Convert.strings o.Premises
         Smt = o.Smt
         Solver = solver
         Messages =

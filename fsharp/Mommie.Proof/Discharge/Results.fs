@@ -59,6 +59,8 @@ type ObligationResult =
         Core: CoreItem list
         /// the assumptions that a proof used
         Assumes: string list
+        /// all lines and assumptions that a proof may use, whichever a solver chooses
+        Premises: string list
         /// numbered steps, where refuted
         Attack: string list
         /// the messages of the attack, each with the number of its step, from 1
@@ -161,6 +163,7 @@ let internal result
             |> List.map _.Text
             |> List.append intake
             |> List.distinct
+        Premises = (o.Script.Guards |> List.map _.Text) @ intake
         Attack = attack.Steps |> List.map _.Sentence
         Messages =
             attack.Steps

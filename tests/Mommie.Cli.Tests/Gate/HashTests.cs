@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Mommie.Api;
+using Mommie.Gate;
 using Xunit;
 
 namespace Mommie.Cli.Tests.Gate;
@@ -51,6 +53,8 @@ public sealed class HashTests : IDisposable
 
         File.WriteAllText(program, Commented(File.ReadAllText(program)));
         File.WriteAllText(deployment, File.ReadAllText(deployment).Replace("\n", " // a remark\n\n"));
+        var script = scratch.PathOf("proofs", "Counter", "Counter", "lan.smt2");
+        File.WriteAllText(script, File.ReadAllText(script).ReplaceLineEndings("\r\n"));
         Green();
         Green("--update");
         Assert.Equal(before, File.ReadAllText(Manifest));
@@ -109,6 +113,9 @@ public sealed class HashTests : IDisposable
         Green("--update");
         EditManifest(manifest => manifest["programs"]![0]!["keep"]!.AsArray().Add("Countre.tla"));
         Assert.Contains("Countre.tla", Red("MOM8106"));
+        EditManifest(manifest => manifest["programs"]![0]!["keep"] = new JsonArray("Countre.tla"));
+        Assert.Equal(ExitCode.Refuted, Gate("--update").Code);
+        Assert.Equal(["Counter.tla"], Generated("specs", "proofs").Keys);
     }
 
     [Fact]
@@ -158,6 +165,136 @@ public sealed class HashTests : IDisposable
         Assert.Equal("hand-written", File.ReadAllText(own));
     }
 
+    [Fact]
+    public void Emit_never_refreshes_committed_text()
+    {
+        Green("--update");
+        Edit(program, "n.count <= 2", "n.count <= 3");
+        Assert.Contains(
+            "MOM8004",
+            Tool.Run("gate", scratch.PathOf("specs", "Counter"), "--emit", scratch.PathOf("specs")).Output
+        );
+        Red("MOM8105");
+
+        Green("--update", "--hashes");
+        Assert.Contains("MOM8004", Gate("--emit", scratch.PathOf("proofs")).Output);
+        Green("--emit", scratch.PathOf("out"));
+        Green("--emit", scratch.PathOf("out"));
+    }
+
+    [Fact]
+    public void Switching_to_text_spares_a_script_that_the_user_wrote()
+    {
+        Green("--update", "--hashes");
+        var own = scratch.Write("proofs/Counter/Counter/lan.smt2", "hand-written");
+        EditManifest(manifest => manifest.AsObject().Remove("hashes"));
+        Assert.Contains("MOM8004", Gate("--update").Output);
+        Assert.Equal("hand-written", File.ReadAllText(own));
+    }
+
+    [Fact]
+    public void Manifests_under_two_directories_do_not_share_their_proofs()
+    {
+        Green("--update", "--hashes");
+        scratch.Write("more/Counter/Counter.mommie", Programs.Counter(Programs.Holding));
+        Assert.Equal(ExitCode.Ok, Tool.Run("gate", scratch.PathOf("more"), "--update", "--hashes").Code);
+        Assert.Contains("proofs/Counter-2", File.ReadAllText(scratch.PathOf("more", "Counter", "manifest.json")));
+
+        var lemmas = scratch.Write("proofs/Counter/Counter/invariants.lemmas", "; MOMMIE lemmas, format 1.\n");
+        Gate("--update");
+        Assert.True(File.Exists(lemmas));
+    }
+
+    [Fact]
+    public void A_stable_variable_after_a_pattern_is_hashed_as_stable()
+    {
+        const string Source = """
+            PROGRAM Votes
+            ROLE Peer P;
+            FAULTS { P RESTART; }
+            RECORD Vote { }
+            NODE Peer IN P {
+              TRANSITION Hear WHEN [_, ME, _] Vote
+              STABLE VAR Bool done <- FALSE;
+              TRANSITION Finish WHERE !done @@{ done <- TRUE; PUBLISH [ME, P, NOONE] Vote(); @@}
+            }
+            INVARIANT Durable : FORALL p IN P : PUBLISHED [p, _, _] Vote => p.done
+            MODEL one { P = { p1 }; RESTARTS AT MOST 1; }
+            """;
+        static string Module(string text) =>
+            TlaEmitter.EmitCanonical(new SourceText("Votes.mommie", text)).Files[0].Text;
+        static string WithoutComments(string module) => Regex.Replace(module, @"\\\*.*", "");
+
+        Assert.NotEqual(
+            WithoutComments(Module(Source)),
+            WithoutComments(Module(Source.Replace("Vote\n  STABLE", "Vote STABLE")))
+        );
+    }
+
+    [Fact]
+    public void An_assumption_of_an_obligation_that_shares_its_script_is_hashed()
+    {
+        File.Delete(program);
+        scratch.Write(
+            "specs/Counter/Two.mommie",
+            """
+            PROGRAM Two
+            ROLE Author A;
+            ROLE Store S;
+            RECORD X { }
+            RECORD Y { }
+            NODE Author IN A {
+              INPUT go();
+              TRANSITION Go ON go() @@{ PUBLISH [ME, S, NOONE] X(); PUBLISH [ME, S, NOONE] Y(); @@}
+            }
+            NODE Store IN S {
+              VAR Int last <- 0;
+              TRANSITION HearX WHEN [a A == 1, ME, NOONE] X x @@{ last <- 1; @@}
+              TRANSITION HearY WHEN [a A == 1, ME, NOONE] Y y @@{ last <- 2; @@}
+            }
+            """
+        );
+        File.WriteAllText(
+            deployment,
+            """
+            MECHANISM MINE(hash) {
+              KEY k(issuer, verifier) HELD BY issuer, verifier;
+              TOKEN MADE WITH k CHECKED WITH k COVERS (program, deployment, epoch, issuer, V, A, type, content);
+              CLASS "Namespace.Type";
+            }
+            MECHANISM M1 = MINE(SHA-256);
+            MECHANISM M2 = MINE(SHA-256);
+            DEPLOYMENT lan FOR Two
+            [Authentication]
+              X: A -> S : M1;
+              Y: A -> S : M2;
+            """
+        );
+        Green("--update", "--hashes");
+        Edit(deployment, "M2 = MINE(SHA-256)", "M2 = MINE(SHA-1)");
+        Assert.Contains("lan.smt2", Red("MOM8105"));
+    }
+
+    [Fact]
+    public void A_doc_comment_does_not_change_what_a_proof_file_stands_for()
+    {
+        static string Lemmas(string comment) =>
+            InvariantCertificate.LemmasOf(new SourceText("P.proof", $"PROOF OF P\n{comment}LEMMA Trivial : TRUE\n"));
+
+        Assert.Equal(Lemmas(""), Lemmas("/// Documented.\n// A remark.\n"));
+    }
+
+    [Theory]
+    [InlineData("A == Assert(x, \"m (P.mommie:10)\")\n       = TRUE", true)]
+    [InlineData("\\* A comment.\r\nA == Assert(x, \"m (P.mommie:8)\") = TRUE", true)]
+    [InlineData("A == Assert(x, \"m (P.mommie:8)\")\n       = TRUE", false)]
+    [InlineData("A == Assert(y, \"m (P.mommie:10)\") = TRUE", false)]
+    public void Only_a_wider_line_number_excuses_another_layout_of_a_copy(string committed, bool isEquivalent) =>
+        Assert.Equal(
+            isEquivalent,
+            KeptCopy.IsEquivalent("P.tla", committed, "A == Assert(x, \"m (P.mommie:9)\") = TRUE")
+        );
+
     // Enough lines that line numbers gain a digit, and each kind of comment.
     private static string Commented(string source) =>
         new string('\n', 1000)
@@ -187,7 +324,7 @@ public sealed class HashTests : IDisposable
             .Where(Directory.Exists)
             .SelectMany(folder => Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories))
             .Where(file =>
-                Path.GetExtension(file) is not (".mommie" or ".deploy")
+                Path.GetExtension(file) is not (".mommie" or ".deploy" or ".emitted")
                 && !file.EndsWith("manifest.json", StringComparison.Ordinal)
             )
             .ToDictionary(file => Path.GetFileName(file), File.ReadAllText);

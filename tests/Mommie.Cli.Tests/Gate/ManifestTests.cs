@@ -153,7 +153,8 @@ public sealed class ManifestTests
             true,
             o.Smt,
             o.Solver,
-            o.Messages
+            o.Messages,
+            o.Premises
         );
         var found = new DeploymentReport("lan.deploy", "lan", ProofVerdict.Proved, 0.1, [vacuous], [], []);
         Assert.Equal(
