@@ -251,6 +251,9 @@ let private notInductive (options: ProveOptions) (subject: Subject) (failure: Ou
         | _ when opened |> List.exists (fun o -> o.Detail <> "") ->
             "An iteration knows only the loop's invariants about what the loop writes: strengthen them, or add a lemma."
         | Some { Transition = Some "" } -> "Add a lemma that excludes this state, or make the corollary a LEMMA."
+        | Some { Transition = Some _ } when failure.Approximations |> List.exists _.Construct.Contains("FOREACH") ->
+            "The prover does not unroll a FOREACH (see MOM3202). If the claim depends on what the loop writes, state that \
+             with `LOOP TRANSITION.x AT j : ...` in a proof file. Otherwise a lemma has to exclude the state before this step."
         | Some { Transition = Some _ } ->
             $"The state before this step is probably unreachable, and a lemma has to say why. {lemma}"
         | Some _ -> "Check the claim against the initial values, at every size that ASSUME allows."

@@ -360,7 +360,9 @@ and private loop
     let isOrdered = source.Type.IsTSeq
     let collection = Expressions.translate at.Env source
     let keys = domainOf collection
-    let var = Var(binder.Name, keys.Parameter.Sort)
+    // Counterexamples print this name. Over a sequence, the variable is a position, not the item.
+    let var =
+        Var((if isOrdered then binder.Name + ".index" else binder.Name), keys.Parameter.Sort)
 
     let item =
         if isOrdered then
