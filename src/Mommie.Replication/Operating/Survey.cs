@@ -19,7 +19,11 @@ internal sealed record MemberFinding(
     HostReport? Report,
     string? Problem,
     TimeSpan Skew = default
-);
+)
+{
+    /// <summary>Whether its replica runs but refused to report, as one of release 0.4.0 does even if it is healthy.</summary>
+    public bool HasRefused { get; init; }
+}
 
 /// <summary>Asks every member of a service how it is. That needs a credential, and no quorum.</summary>
 /// <param name="Chain">The chain, as far as any host knows it.</param>
@@ -134,6 +138,7 @@ internal sealed record Survey(Chain Chain, IReadOnlyList<MemberFinding> Members)
             await host.FollowAsync(() => chain.Links.Count, links => chain = chain.Extend(links), deadline.Token)
                 .NoContext();
             var answer = await AskAsync(host, Request.Report, caller, epoch, member, deadline.Token).NoContext();
+            silent = silent with { HasRefused = answer.Status is not (AnswerStatus.Ok or AnswerStatus.Retry) };
             var report =
                 answer.Status == AnswerStatus.Ok
                     ? ServiceJson.Read<HostReport>(answer.Payload.Span)

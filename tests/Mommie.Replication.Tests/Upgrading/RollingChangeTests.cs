@@ -59,6 +59,8 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
             {
                 string[] raise = ["upgrade", "--keys", store.Keys, "--service-format", "4"];
                 Assert.Contains("format 4 is not installed on r1", await Tool.RefusalAsync(raise));
+                var (_, status, _) = await Tool.OutcomeAsync("status", "--service", store.Keys);
+                Assert.Contains($"not counted: {store.Replicas.Count} running members", status);
                 store.ReplicaAssembly = "KeyValueStore.dll";
                 await RestartEachAsync(store);
                 Assert.Contains("the service runs format 4", await Tool.MommieAsync(raise));
