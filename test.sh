@@ -255,9 +255,12 @@ main() {
         done
     fi
 
-    # Quick tests and their child processes exit before these features pay off. The long tier keeps users' defaults.
+    # Quick tests and their child processes exit before profiling and most recompilation pay off, and a spinning thread
+    # only takes time from another test. The long tier keeps users' defaults.
     [ "${MOMMIE_LONG:-}" = 1 ] ||
-        export DOTNET_TieredPGO=0 DOTNET_TC_QuickJit=1 DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_EnableWriteXorExecute=0
+        export DOTNET_TieredPGO=0 DOTNET_TC_QuickJit=1 DOTNET_TC_CallCountThreshold=2000 \
+            DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_GCgen0size=4000000 \
+            DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 DOTNET_EnableWriteXorExecute=0
 
     if [ -z "$only" ] && [ "${MOMMIE_LONG:-}" != 1 ]; then
         projects=$(grep -E "$waiting_projects" <<<"$projects" | LC_ALL=C sort -r; grep -vE "$waiting_projects" <<<"$projects")
