@@ -308,7 +308,7 @@ internal sealed class GateRun(
             Refuse(
                 "MOM8106",
                 manifest.Path,
-                $"{Path.GetFileName(program)}: \"keep\" lists {pattern}, but the program generates no such file",
+                $"{Path.GetFileName(program)}: \"keep\" lists {pattern}, which is none of its TLA+ or SMT files",
                 "Correct or remove the name; `mommie gate --emit DIR` writes every file that can be kept."
             );
         Inspection.Write(this, manifest, program, outputs);

@@ -33,11 +33,10 @@ internal static partial class KeptCopy
     [GeneratedRegex(@"""(\\.|[^""\\\n])*""|\\\*.*")]
     private static partial Regex StringOrComment();
 
-    // The end of an assertion's message.
-    [GeneratedRegex(@"(?<=\.mommie:)\d+(?=\)"")", RegexOptions.IgnoreCase)]
+    // In an assertion's message, or in the comment after a definition.
+    [GeneratedRegex(@"(?<=\.mommie:)\d+", RegexOptions.IgnoreCase)]
     private static partial Regex LineNumber();
 
-    // A junction that is broken into lines also gains a leading operator.
-    [GeneratedRegex(@"\s+|/\\|\\/")]
+    [GeneratedRegex(@"\s+")]
     private static partial Regex Layout();
 }

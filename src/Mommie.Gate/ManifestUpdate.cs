@@ -22,6 +22,9 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
     // Files that the old manifest accounts for are replaced however damaged they are.
     private readonly HashSet<string> accounted = new(StringComparer.Ordinal);
 
+    // The text of every output, committed or not.
+    private readonly HashSet<string> texts = new(StringComparer.Ordinal);
+
     private string ProofRoot => GateRun.Proofs(manifest, manifest.Proofs!);
 
     /// <summary>Verifies the programs, and records what it finds if a manifest can expect all of it.</summary>
@@ -85,6 +88,7 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
         foreach (var missed in report.Models.SelectMany(m => m.Reachable).Where(r => r.Witness is null))
             run.Find(missed.Diagnostic.Code, program, missed.Diagnostic.Message, missed.Diagnostic.Span);
         var isProved = ProveInvariants(entry, report, outputs);
+        texts.UnionWith(outputs.Files.Select(output => output.Text));
         entries.Add(
             new ProgramEntry(
                 file,
@@ -114,7 +118,7 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
             generated[file] = text;
 
         // If either file of a proof is the gate's, the other is a damaged one of its own. It also rewrites the record beside a proof file.
-        var isStored = proofs.Paths.Any(path => Ownership.IsGenerated(run.Disk, path));
+        var isStored = !HasHashes(entry!) && proofs.Paths.Any(path => Ownership.IsGenerated(run.Disk, path));
         accounted.UnionWith(
             (files ?? []).Select(file => file.Path).Where(path => isStored || !proofs.Paths.Contains(path))
         );
@@ -204,8 +208,12 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
         return Path.GetRelativePath(ProofRoot, file).Replace('\\', '/').Split('/', 2) is [var program, var name]
             && programNames.Contains(program)
             && !Ownership.IsBehindLink(ProofRoot, file)
+            && (name == InvariantCertificate.LemmaFile || !HadHashes || texts.Contains(run.Disk.Read(file).Text))
             && (name == ProofFiles.List || (StoredProofs.HasTheirName(name) && MayHaveProved) || WasDeployment(name));
     }
+
+    // Then no record says which scripts were committed, and one that cannot be generated again may hold the user's edits.
+    private bool HadHashes => old is not null && old.Programs.Any(HasHashes);
 
     // Hashes still show a "proved" list that was just removed. If they show none, the lemmas are another manifest's.
     private bool MayHaveProved =>

@@ -60,7 +60,7 @@ internal static partial class Ownership
     private static partial Regex ObligationHeader();
 
     [GeneratedRegex(
-        @"\A; (fingerprint [0-9a-f]{64}|\S+, deployment \S+: every (script|text) that the solver was given)"
+        @"\A; (fingerprint [0-9a-f]{64}|\S+, deployment .+: every (script|text) that the solver was given)"
     )]
     private static partial Regex ScriptHeader();
 

@@ -106,7 +106,8 @@ type InvariantCertificate =
         | Some program, [| first; rest |] -> first.TrimEnd '\r' = fingerprint program proved lemmas rest
         | _ -> false
 
-    /// What a proof of these invariants is about and rests on, whatever the layout and the comments of the three texts.
+    /// What a proof of these invariants is about and rests on, whatever the layout and comments of the program and its
+    /// proof file.
     static member Inputs(source: SourceText, proved: IReadOnlyList<string>, lemmas: string) : string =
         let significant =
             lemmas.Split '\n'

@@ -133,6 +133,13 @@ public sealed class HashTests : IDisposable
         Green("--emit", scratch.PathOf("out"));
         Assert.Contains("(check-sat)", Generated("out")["invariants.smt2"]);
 
+        var own = scratch.Write("proofs/Counter/Reports/invariants.smt2", "; hand-written");
+        EditManifest(manifest => manifest["programs"]![0]!["keep"] = new JsonArray("*.smt2"));
+        Assert.Contains("MOM8004", Gate("--update").Output);
+        Assert.Equal("; hand-written", File.ReadAllText(own));
+        File.Delete(own);
+        EditManifest(manifest => manifest["programs"]![0]!.AsObject().Remove("keep"));
+
         EditManifest(manifest => manifest["semantics"] = 1);
         var original = File.ReadAllText(reports);
         Edit(reports, "INVARIANT Truthful :", "INVARIANT Truthful : TRUE ||");
@@ -190,6 +197,18 @@ public sealed class HashTests : IDisposable
         EditManifest(manifest => manifest.AsObject().Remove("hashes"));
         Assert.Contains("MOM8004", Gate("--update").Output);
         Assert.Equal("hand-written", File.ReadAllText(own));
+    }
+
+    [Fact]
+    public void A_script_that_is_no_longer_kept_is_removed_unless_it_was_edited()
+    {
+        Green("--update", "--hashes");
+        EditManifest(manifest => manifest["programs"]![0]!["keep"] = new JsonArray("lan.smt2", "obligations.json"));
+        Green("--update");
+        File.AppendAllText(scratch.PathOf("proofs", "Counter", "Counter", "lan.smt2"), "; a note\n");
+        EditManifest(manifest => manifest["programs"]![0]!.AsObject().Remove("keep"));
+        Assert.Contains("MOM8107", Gate("--update").Output);
+        Assert.Equal(["lan.smt2"], Generated("proofs").Keys);
     }
 
     [Fact]
@@ -288,12 +307,17 @@ public sealed class HashTests : IDisposable
     [InlineData("A == Assert(x, \"m (P.mommie:10)\")\n       = TRUE", true)]
     [InlineData("\\* A comment.\r\nA == Assert(x, \"m (P.mommie:8)\") = TRUE", true)]
     [InlineData("A == Assert(x, \"m (P.mommie:8)\")\n       = TRUE", false)]
+    [InlineData("A == Assert(x, \"m (P.mommie:10)\") = /\\ TRUE", false)]
     [InlineData("A == Assert(y, \"m (P.mommie:10)\") = TRUE", false)]
     public void Only_a_wider_line_number_excuses_another_layout_of_a_copy(string committed, bool isEquivalent) =>
         Assert.Equal(
             isEquivalent,
             KeptCopy.IsEquivalent("P.tla", committed, "A == Assert(x, \"m (P.mommie:9)\") = TRUE")
         );
+
+    [Fact]
+    public void A_line_number_in_a_comment_can_move_a_line_break_too() =>
+        Assert.True(KeptCopy.IsEquivalent("P.tla", "A == x  \\* P.mommie:9", "A ==  \\* P.mommie:10\n  x"));
 
     // Enough lines that line numbers gain a digit, and each kind of comment.
     private static string Commented(string source) =>
