@@ -28,4 +28,8 @@ public sealed class ServiceClosedException(string message) : Exception(message);
 /// </summary>
 /// <param name="message">What happened.</param>
 /// <param name="cause">What stopped the client, if anything did.</param>
-public sealed class OutcomeUnknownException(string message, Exception? cause = null) : TimeoutException(message, cause);
+public sealed class OutcomeUnknownException(string message, Exception? cause = null) : TimeoutException(message, cause)
+{
+    /// <summary>Whether the service answered that it had evicted the call's session, as opposed to not answering.</summary>
+    internal bool HasLostSession { get; init; }
+}

@@ -99,8 +99,22 @@ internal sealed class Cluster
 
     public async Task RaiseFormatAsync()
     {
-        await OperateAsync(client => client.RaiseFormatAsync(CodecContext.LatestFormat, isForced: false, default));
-        Format = CodecContext.LatestFormat;
+        // Before format 4 all callers share one table of sessions, and a shrunk one may evict the operator's at once.
+        const int MaxAttempts = 20;
+        for (var attempt = 1; Format < CodecContext.LatestFormat; attempt++)
+        {
+            try
+            {
+                await OperateAsync(client =>
+                    client.RaiseFormatAsync(CodecContext.LatestFormat, isForced: false, default)
+                );
+                Format = CodecContext.LatestFormat;
+            }
+            catch (OutcomeUnknownException e) when (e.HasLostSession && attempt < MaxAttempts)
+            {
+                World.Log("operator", $"repeats the command, since {e.Message}");
+            }
+        }
     }
 
     /// <summary>Runs a command of the operator in a process of its own.</summary>

@@ -211,7 +211,10 @@ internal sealed class ServiceConnection : IAsyncDisposable
                 case AnswerStatus.Expired:
                     throw new OutcomeUnknownException(
                         "the call's session has ended before its answer came: the outcome is unknown, and the command will not take effect later"
-                    );
+                    )
+                    {
+                        HasLostSession = true,
+                    };
                 case AnswerStatus.Denied:
                     throw new CallRefusedException(
                         $"the service does not accept the credential in {sessions.Directory.Location}: the operator has to add it with `mommie reconfigure --add`"

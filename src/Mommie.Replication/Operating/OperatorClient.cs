@@ -61,7 +61,7 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
         {
             await Connection.CallAsync(Call.Of(CallKind.Ping), cancellation).NoContext();
         }
-        catch (OutcomeUnknownException e) when (e.InnerException is null)
+        catch (OutcomeUnknownException e) when (e is { InnerException: null, HasLostSession: false })
         {
             var connected = await Connection.ConnectedReplicasAsync().NoContext();
             throw new TimeoutException(
