@@ -61,10 +61,11 @@ public sealed class ClusterTests
 
         blockade.Block([]);
         await Cluster.UntilAsync(async () => (await client.StatusAsync()).Connected.Contains(lost));
+
+        // A request is withdrawn once a majority has answered, so only one that needs this replica is sure to reach it.
+        await cluster.StopAsync(cluster.Replicas[1]);
         Assert.Equal(16, await Cluster.AskAsync(client, 8));
-        await Cluster.UntilAsync(async () =>
-            (await cluster.Hosts[lost].StatusAsync()).Variables.Contains(("served", "1"))
-        );
+        Assert.Contains(("served", "1"), (await cluster.Hosts[lost].StatusAsync()).Variables);
     }
 
     [Fact]
