@@ -116,9 +116,10 @@ restore() {
 build() {
     local name=$1
     shift
+    # The C# analyzers are linters, and .ci/run turns them on.
     # The compilers ask for the server GC, whose threads spin when other work shares their cores.
     DOTNET_gcServer=0 short_lived scripts/with-packages.sh \
-        "$@" -c Release -m:2 -warnaserror --nologo -tl:off >"$log" 2>&1 && return 0
+        "$@" -c Release -m:2 -warnaserror -p:RunAnalyzers="${RunAnalyzers:-false}" --nologo -tl:off >"$log" 2>&1 && return 0
     grep -E ': (error|warning) |^(Paket|mommie)|[Uu]nhandled' "$log" | sort -u || tail -n 20 "$log"
     fail "$name does not build"
 }
