@@ -237,7 +237,7 @@ announce_duration() {
     elif [ -n "$only" ]; then
         echo "A project takes up to 5 minutes on two cores, and a first build 4 more."
     else
-        echo "This takes about 15 minutes on two cores, 4 of them for a first build. './test.sh NAME' runs one project."
+        echo "This takes about 20 minutes on two cores, 4 of them for a first build. './test.sh NAME' runs one project."
     fi
 }
 
