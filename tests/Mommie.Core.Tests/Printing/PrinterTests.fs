@@ -67,6 +67,10 @@ let private canonical =
             "r WITH { a = 1, b = 2 }.c[3]"
             "MAP{ k: v | k IN S }"
             "(a LEADSTO b) LEADSTO c"
+            "CLOSURE x IN (KNOWN [_, _, _] X) FROM s : t"
+            "(KNOWN [_, _, _] X) EXTENDS (a || b)"
+            "(SORT x IN (!KNOWN [_, _, _] X) BY k)"
+            "KNOWN [R >= (KNOWN [_, _, _] X) BY w, _, _] Y"
         ]
 
 [<Tests>]

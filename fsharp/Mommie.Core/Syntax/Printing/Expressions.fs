@@ -62,10 +62,6 @@ let rec private beginsWith (op: BinaryOp) (e: Expr) =
          | _ -> level left >= leftLevel found && not (isOpenEnded left) && beginsWith op left)
     | _ -> false
 
-/// ` BY w`, if there are weights.
-let weights (by: Name option) : Doc =
-    by |> Option.fold (fun _ w -> Text(" BY " + w.Text)) Empty
-
 let private recordTypes (p: Pattern) : string =
     if p.Alternatives.IsEmpty then
         p.Record.Text
@@ -75,6 +71,33 @@ let private recordTypes (p: Pattern) : string =
         + ")"
 
 let private parens doc = Concat [ Text "("; doc; Text ")" ]
+
+/// Whether the text of `e` may end with a pattern that has neither a name nor constraints, and so would take a following word as its name.
+let rec private endsWithBarePattern (e: Expr) : bool =
+    match e.Node with
+    | Known p
+    | Published p -> p.Body = Constraints(None, [])
+    | Binary(_, _, last)
+    | Unary(_, last)
+    | Quantified(_, _, last)
+    | OverStatements(_, _, last)
+    | Choose(_, last)
+    | Closure(_, _, last)
+    | Let(_, _, last)
+    | IfThenElse(_, _, last)
+    | Always last
+    | Eventually last -> endsWithBarePattern last
+    | _ -> false
+
+/// `e` before BY, EXTENDS or FROM, which are not reserved.
+let private beforeWord (print: Expr -> Doc) (e: Expr) : Doc =
+    if endsWithBarePattern e then parens (print e) else print e
+
+/// A size, and ` BY w` if there are weights.
+let weighted (print: Expr -> Doc) (size: Expr) (by: Name option) : Doc =
+    match by with
+    | Some weights -> Concat [ beforeWord print size; Text(" BY " + weights.Text) ]
+    | None -> print size
 
 /// `open items close` on one line or with the items indented.
 let private enclosed (opening: string) (closing: string) (inside: Doc) =
@@ -123,7 +146,13 @@ and private binary (level: int) (last: bool) (e: Expr) : Doc =
                 ])
 
     let least = if joinsLeft level then level else level + 1
-    Group(Concat [ operand least false first; nest (Concat rest) ])
+
+    let left =
+        match others with
+        | (BinaryOp.Extends, _) :: _ -> beforeWord (operand least false) first
+        | _ -> operand least false first
+
+    Group(Concat [ left; nest (Concat rest) ])
 
 and private openEnded (e: Expr) : Doc =
     let body (lead: Doc) (e: Expr) =
@@ -148,7 +177,7 @@ and private openEnded (e: Expr) : Doc =
             e
     | Choose(g, e) -> body (Concat [ Text "CHOOSE "; generator g; Text " :" ]) e
     | Closure(g, start, step) ->
-        body (Concat [ Text "CLOSURE "; generator g; Text " FROM "; expr start; Text " :" ]) step
+        body (Concat [ traversal "CLOSURE" g "FROM"; expr start; Text " :" ]) step
     | Let(n, value, e) -> Group(Concat [ Text("LET " + n.Text + " = "); nest (expr value); Text " :"; Line; expr e ])
     | IfThenElse(c, a, b) ->
         Group(
@@ -237,7 +266,7 @@ and expr (e: Expr) : Doc = operand 1 true e
 /// A whole expression before `;` or `)`. Only there can a SORT do without parentheses, since its keys take any comma that follows.
 and closed (e: Expr) : Doc =
     match e.Node with
-    | Sort(g, keys) -> Group(Concat [ Text "SORT "; generator g; Text " BY "; nest (commas (List.map expr keys)) ])
+    | Sort(g, keys) -> Group(Concat [ traversal "SORT" g "BY"; nest (commas (List.map expr keys)) ])
     | _ -> expr e
 
 /// An expression of the slots of patterns and of generators.
@@ -250,6 +279,10 @@ and unaryExpr (e: Expr) : Doc = operand unaryPrecedence false e
 and generator (g: Generator) : Doc =
     Concat [ Text(g.Variable.Text + " IN "); setExpr g.Source ]
 
+/// `CLOSURE x IN S FROM ` or `SORT x IN S BY `
+and private traversal (first: string) (g: Generator) (next: string) : Doc =
+    Concat [ Text $"{first} {g.Variable.Text} IN "; beforeWord setExpr g.Source; Text $" {next} " ]
+
 and private issuer (slot: IssuerSlot) : Doc =
     let set (binder: Name option) (s: Expr) =
         match binder, s.Node with
@@ -261,7 +294,7 @@ and private issuer (slot: IssuerSlot) : Doc =
     | AnyIssuer _ -> Text "_"
     | AllOf e -> Concat [ Text "ALL "; operand postfixPrecedence false e ]
     | ThePrincipal e -> setExpr e
-    | AtLeast(binder, s, n, by) -> Concat [ set binder s; Text " >= "; setExpr n; weights by ]
+    | AtLeast(binder, s, n, by) -> Concat [ set binder s; Text " >= "; weighted setExpr n by ]
     | ExactlyMany(binder, s, n) -> Concat [ set (Some binder) s; Text " == "; setExpr n ]
 
 /// The comma before the auditors, unless it was left out where that is allowed.

@@ -325,17 +325,13 @@ let private enclosed (head: string) (items: Doc list) : Doc =
                 ]
         )
 
-let private atMost (e: Expr option) : Doc =
-    match e with
-    | Some e -> Concat [ Text " AT MOST "; expr e ]
-    | None -> Empty
-
 let private fault (f: Fault) : Doc =
     Concat
         [
             Text(f.Set.Text + " " + Spelling.faultName f.Kind)
-            atMost f.AtMost
-            weights f.Weights
+            match f.AtMost with
+            | Some most -> Concat [ Text " AT MOST "; weighted expr most f.Weights ]
+            | None -> Empty
             Text ";"
         ]
 
