@@ -67,6 +67,19 @@ let private limited (cancel: CancellationToken) (limit: TimeSpan) : Cancellation
 
     source
 
+/// Cancels a source once the process has used some more CPU time.
+let private cancelAfterCpu (budget: TimeSpan) (source: CancellationTokenSource) : IDisposable =
+    let deadline = Environment.CpuUsage.TotalTime + budget
+
+    let poll (_: obj | null) : unit =
+        try
+            if Environment.CpuUsage.TotalTime > deadline then
+                source.Cancel()
+        with :? ObjectDisposedException ->
+            ()
+
+    new Timer(poll, null, 50, 50)
+
 /// Takes the goals in turns that double in length, so that a hard one cannot use up the time of the others.
 let private pursue (problem: Problem) (scheduler: Scheduler.Scheduler) (request: Request) (goals: Goal list) : unit =
     use deadline = limited request.Cancel request.TimeLimit
@@ -274,8 +287,10 @@ let prove (solver: ISolver) (written: Program) (request: Request) : Result =
         | Verdict.Undecided failure -> failure.Obstacle.IsContradictory
         | Verdict.Proved _ -> false
 
-    let consistency (limit: TimeSpan) : Result<Consistency.Evidence, Obstacle> =
-        use patience = limited request.Cancel limit
+    /// A contradiction that no proof uses is only found here, so the budget is CPU time, of which a busy machine takes nothing.
+    let consistency (budget: TimeSpan) : Result<Consistency.Evidence, Obstacle> =
+        use patience = limited request.Cancel request.TimeLimit
+        use _ = cancelAfterCpu budget patience
         Consistency.check sessions.Head patience.Token
 
     let uses (doubtful: Premise list) (_: Claim, verdict: Verdict, _: TimeSpan) : bool =

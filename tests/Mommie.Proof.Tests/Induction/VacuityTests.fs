@@ -39,15 +39,6 @@ let private obstacleOf (text: string) : Obstacle option =
         Expect.isEmpty result.Cache "nothing is cached"
         Some failure.Obstacle
 
-/// The first search for an instance ends after ten seconds by the clock. On a starved machine it may miss a contradiction that
-/// the proof does not use, so such a run is repeated.
-let rec private settledObstacleOf (attempts: int) (text: string) : Obstacle option =
-    let clock = System.Diagnostics.Stopwatch.StartNew()
-
-    match obstacleOf text with
-    | None when attempts > 1 && clock.Elapsed.TotalSeconds >= 10.0 -> settledObstacleOf (attempts - 1) text
-    | found -> found
-
 let private cases: (string * string * Obstacle option) list =
     [
         "a contradiction at the first index",
@@ -130,5 +121,5 @@ let tests: Test =
         "vacuous proofs"
         [
             for what, assumptions, expected in cases do
-                test what { Expect.equal (settledObstacleOf 5 (program assumptions)) expected "obstacle" }
+                test what { Expect.equal (obstacleOf (program assumptions)) expected "obstacle" }
         ]
