@@ -206,6 +206,16 @@ type Plan =
 let nodeOf (plan: Plan) role =
     plan.Nodes |> List.find (fun n -> n.Node.Role = role)
 
+/// The digest types whose junk a lie can pass to a PURE EXTERN that needs a chosen result for it. An interpreted one is total.
+let junkArguments (plan: Plan) (e: Extern) : Type list =
+    if plan.Answers[e.Name].IsChoice then
+        let held =
+            e.Parameters |> List.collect (_.Type >> Restrictions.typesIn plan.Program)
+
+        SeenDigests.inLies plan.Program |> List.filter (fun t -> List.contains t held)
+    else
+        []
+
 /// Whether DUPLICATES lets an instance of the transition fire again. Without `fired`, that is impossible or changes nothing.
 let mayDuplicate (plan: Plan) (t: TransitionPlan) : bool =
     Restarts.allowsDuplicates plan.Model

@@ -15,6 +15,8 @@ open Mommie.Core.Tla.Scope
 type Whose =
     | Liars
     | Inputs
+    /// those of inputs, and the junk digests of liars
+    | Arguments
 
 /// Whether the MODELs of this module bind the opaque type.
 let isBound (e: Emission) (opaque: string) =
@@ -75,6 +77,7 @@ let private whoseName whose =
     match whose with
     | Liars -> "lies"
     | Inputs -> "inputs"
+    | Arguments -> "arguments"
 
 /// The values of a type. `path`: the record types around it.
 let rec ofType (e: Emission) (whose: Whose) (path: string list) (t: Type) : Expr =
@@ -117,7 +120,8 @@ let rec ofType (e: Emission) (whose: Whose) (path: string list) (t: Type) : Expr
                     key,
                     (match whose with
                      | Liars -> "Lies"
-                     | Inputs -> "Inputs")
+                     | Inputs -> "Inputs"
+                     | Arguments -> "Arguments")
                     + legal r
                     + depth
                 )
@@ -126,6 +130,8 @@ let rec ofType (e: Emission) (whose: Whose) (path: string list) (t: Type) : Expr
         let invented = DigestTerms.terms (inner named)
 
         match whose with
+        | Arguments when List.contains t (SeenDigests.inLies e.Program) -> union (Set [ DigestTerms.junk ]) invented
+        | Arguments
         | Inputs -> invented
         | Liars when (recorders e (Digests.seenVariable t)).IsEmpty -> union (Set [ DigestTerms.junk ]) invented
         | Liars -> union (Name(e.Demand("revealed " + show named, "Revealed" + legal (show named)))) invented

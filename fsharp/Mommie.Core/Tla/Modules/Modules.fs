@@ -176,7 +176,7 @@ let private operatorSections
             ]
 
     let who = group [ "principals"; "allowed"; "decisive" ]
-    let said = group [ "inputs"; "values"; "revealed"; "lies" ]
+    let said = group [ "inputs"; "arguments"; "values"; "revealed"; "lies" ]
 
     let pool =
         group

@@ -15,8 +15,14 @@ let private ranges (e: Emission) (l: Letters) (key: string) (words: string array
 
     match words[0] with
     | "lies"
+    | "arguments"
     | "inputs" ->
-        let whose = if words[0] = "lies" then Liars else Inputs
+        let whose =
+            match words[0] with
+            | "lies" -> Liars
+            | "arguments" -> Arguments
+            | _ -> Inputs
+
         let record = words[1]
 
         let around =

@@ -26,7 +26,13 @@ type StateVariable =
 
 /// One value of each argument, as what the answers of a PURE EXTERN are a function of.
 let private argumentsDomain (e: Emission) (x: Extern) =
-    match x.Parameters |> List.map (fun p -> ofType e Inputs [] p.Type) with
+    let whose =
+        if (Plan.junkArguments e.Plan x).IsEmpty then
+            Inputs
+        else
+            Arguments
+
+    match x.Parameters |> List.map (fun p -> ofType e whose [] p.Type) with
     | [] -> Set [ Tuple [] ]
     | [ one ] -> one
     | many -> Cross many

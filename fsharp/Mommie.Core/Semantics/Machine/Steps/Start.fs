@@ -233,10 +233,6 @@ let assumptions (started: Started) : Diagnostic list =
                     (sprintf "ASSUME is undefined in MODEL %s: %s" world.Model.Name message)
             ))
 
-/// The arguments for which the answers of a PURE EXTERN are chosen.
-let private pureArguments (world: World) (e: Extern) =
-    Universe.arguments world e.Name (e.Parameters |> List.map _.Type)
-
 /// `visit` of `initial` raises it to be shown no more.
 exception Enough
 
@@ -289,7 +285,7 @@ let initialIn (ctx: Context) (started: Started) (placements: (Value * Value) lis
         plan.PureChoices
         |> List.map (fun name ->
             let e = world.Program.Externs |> List.find (fun (e: Extern) -> e.Name = name)
-            e, pureArguments world e)
+            e, Universe.tabulated world e)
 
     let answers adversarial (e: Extern) =
         match plan.Answers[e.Name], e.Result with

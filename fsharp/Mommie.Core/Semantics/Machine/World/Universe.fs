@@ -122,6 +122,26 @@ let private fieldsOf (world: World) name = world.Records[name].Fields
 let private statics =
     System.Runtime.CompilerServices.ConditionalWeakTable<World, Dictionary<Type, Value[]>>()
 
+/// The values of a type without terms and lies. Digests of the given types may be junk.
+let private plain (world: World) (withJunk: Type list) (t: Type) : Value[] =
+    let opaque (o: string) : Value[] =
+        if withJunk |> List.exists (fun digest -> show digest = o) then
+            [| junkDigest |]
+        else
+            world.Carriers.TryFind o |> Option.defaultValue [||]
+
+    let rec records path name =
+        if tooDeep world path name then
+            [||]
+        else
+            fieldsOf world name
+            |> List.map (fun f -> list world opaque records (name :: path) f.Type)
+            |> Array.ofList
+            |> products world ("the universe of " + name)
+            |> Array.map (record name)
+
+    list world opaque records [] t
+
 /// The values of a type that inputs and the choices of EXTERNs range over: no junk, no terms, no lies.
 let inputs (world: World) (t: Type) : Value[] =
     let cache = statics.GetOrCreateValue world
@@ -129,20 +149,7 @@ let inputs (world: World) (t: Type) : Value[] =
     match cache.TryGetValue t with
     | true, values -> values
     | _ ->
-        let opaque (o: string) : Value[] =
-            world.Carriers.TryFind o |> Option.defaultValue [||]
-
-        let rec records path name =
-            if tooDeep world path name then
-                [||]
-            else
-                fieldsOf world name
-                |> List.map (fun f -> list world opaque records (name :: path) f.Type)
-                |> Array.ofList
-                |> products world ("the universe of " + name)
-                |> Array.map (record name)
-
-        let values = list world opaque records [] t
+        let values = plain world [] t
         cache[t] <- values
         values
 
@@ -152,6 +159,13 @@ let arguments (world: World) (name: string) (types: Type list) : Value[][] =
     |> List.map (inputs world)
     |> Array.ofList
     |> products world ("the arguments of " + name)
+
+/// The arguments for which the results of a PURE EXTERN are chosen before the first step.
+let tabulated (world: World) (e: Extern) : Value[][] =
+    e.Parameters
+    |> List.map (_.Type >> plain world (junkArguments world.Plan e))
+    |> Array.ofList
+    |> products world ("the arguments of " + e.Name)
 
 /// The two values of an unbound opaque type under the adversarial interpretation.
 let twoValues (t: string) =
