@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Mommie.Api;
+using Mommie.Testing;
 using Xunit;
 
 namespace Mommie.Cli.Tests.Optimizing;
@@ -108,7 +109,7 @@ public sealed partial class SpaceTests
 
     private static SpaceReport Open(string program, string deployment) =>
         DeploymentSpaces.Open(
-            new(program, File.ReadAllText(program)),
+            new(program, ProgramFile.text(program)),
             new("open.deploy", deployment),
             new PlanOptions(),
             4,

@@ -1,4 +1,5 @@
 using Mommie.Api;
+using Mommie.Testing;
 using Xunit;
 using static Mommie.Cli.Tests.Verdicts.Verification;
 
@@ -95,7 +96,7 @@ public sealed class OneShotTests
             files,
             file =>
                 Assert.DoesNotContain(
-                    Verify(File.ReadAllText(file), models: false).Diagnostics,
+                    Verify(ProgramFile.text(file), models: false).Diagnostics,
                     d => d.Code == "MOM4018"
                 )
         );

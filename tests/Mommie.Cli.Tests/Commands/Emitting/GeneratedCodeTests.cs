@@ -132,7 +132,7 @@ public sealed class GeneratedCodeTests : IDisposable
 
     private void Write(string path, string space, params string[] byHand)
     {
-        var generated = NodeGenerator.Generate(new(path, File.ReadAllText(path)), space, byHand);
+        var generated = NodeGenerator.Generate(new(path, ProgramFile.text(path)), space, byHand);
 
         // Stored services name RaftService's hash, so its text cannot follow the warnings.
         Assert.Equal(
