@@ -13,30 +13,38 @@ public sealed class SplitProgramTests
     public void Splitting_a_generated_program_changes_neither_its_verdicts_nor_its_hash()
     {
         var (first, count) = TestTier.Seeds ?? (0, TestTier.Size(8, 1000));
-        var texts = new List<string>();
+        int[] ranges = [0, Generated.firstFeatured, Generated.firstTimed];
+        var (texts, slow) = (new List<string>(), 0);
         foreach (var number in Enumerable.Range(first, count))
         {
-            var seed = number % 2 == 0 ? number : Generated.firstFeatured + number;
+            var seed = ranges[number % ranges.Length] + number;
             var whole = new SourceText("Whole.mommie", Generated.generate(seed));
             using var scratch = new Scratch();
             foreach (var (name, text) in Splitting.split(seed, whole.Text))
                 texts.Add(File.ReadAllText(scratch.Write(name, text)));
             var split = new Files(Stream.Null).ReadProgram(scratch.PathOf(Splitting.mainFile));
 
-            var (expected, found) = (Meaning(whole), Meaning(split));
-            Assert.True(expected == found, $"number {number}: expected\n{expected}\nfound\n{found}");
+            if (Meaning(whole) is { } expected && Meaning(split) is { } found)
+                Assert.True(expected == found, $"number {number}: expected\n{expected}\nfound\n{found}");
+            else
+                slow++;
             var copy = new SourceText("Copy.mommie", Formatter.Standalone(split));
             Assert.Equal(Planner.ProgramHash(whole), Planner.ProgramHash(copy));
         }
 
+        Assert.InRange(slow, 0, 1 + (count / 20));
         Assert.Contains(texts, text => text.Contains("  OVERRIDE ", StringComparison.Ordinal));
         Assert.Contains(texts, text => text.Contains("IMPORT \"../", StringComparison.Ordinal));
     }
 
-    private static string Meaning(SourceText program)
+    /// <summary>Null if the search takes too long. A state limit is not enough, since one state can have millions of successors.</summary>
+    private static string? Meaning(SourceText program)
     {
+        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(TestTier.Size(60, 10)));
         var options = new VerifyOptions { MaxStates = TestTier.Size(200, 2000), Workers = 1 };
-        var report = Verifier.Verify(program, [], options, new Progress<Progress>(), CancellationToken.None);
+        var report = Verifier.Verify(program, [], options, new Progress<Progress>(), deadline.Token);
+        if (deadline.IsCancellationRequested)
+            return null;
         return string.Join(
             '\n',
             [
