@@ -282,22 +282,35 @@ let private cannotResume (options: Options) (model: Model) (reason: string) : Re
 /// Searches the machine of the invariants or of a REACHABLE. A violation has yet to be `confirmed`.
 let internal search (options: Options) (resolved: ResolvedModel) (check: Check) : ModelResult =
     let plan = resolved.Plan(check, options.Reductions)
+    use watchdog = new Search.MemoryLimit.Watchdog(options)
 
     let options =
         { options with
             Reductions = Set.intersect options.Reductions plan.Reductions
+            Cancel = watchdog.Cancel
         }
 
-    let outcome =
-        try
-            Refusals.guarded resolved plan (fun started placements ->
-                started.World.Left <- options.MaxEffort
-                explored options resolved started placements)
-        with Search.BreadthFirst.CannotResume reason ->
-            Error(cannotResume options resolved.Model reason)
+    let refused (refusal: Refusal) : ModelResult =
+        nothing options plan (boundLines options resolved plan) refusal
 
-    outcome
-    |> Result.defaultWith (fun refusal -> nothing options plan (boundLines options resolved plan) refusal)
+    try
+        Refusals.guarded resolved plan (fun started placements ->
+            started.World.Left <- options.MaxEffort
+            explored options resolved started placements)
+        |> Result.defaultWith refused
+        |> watchdog.Amend
+    with
+    | Search.BreadthFirst.CannotResume reason -> refused (cannotResume options resolved.Model reason)
+    | error when (error.GetBaseException() :? System.OutOfMemoryException) ->
+        let exhausted: Refusal =
+            {
+                Reason = "the process ran out of memory"
+                Errors = []
+            }
+
+        { refused exhausted with
+            Checked = plan.Invariants |> List.map _.Name
+        }
 
 /// The result of a MODEL that `check` refuses before its first step. Its START must be resolved.
 let refusal (options: Options) (resolved: ResolvedModel) : ModelResult option =

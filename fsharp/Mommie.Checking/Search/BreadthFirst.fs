@@ -54,7 +54,7 @@ let private watchMemory (s: SearchState) : unit =
         s.SinceCollected.Restart()
 
         if used > s.Request.Memory then
-            s.Common.Stop(outOfMemory s.Request)
+            s.Common.Stop(MemoryLimit.reason s.Request.Memory)
 
     match s.Spill.Failure with
     | Some reason -> s.Common.Stop("the states waiting could not be written to a file: " + reason)

@@ -67,7 +67,7 @@ let run (most: int option) (request: Request) : Found =
             common.Forget()
 
             if GC.GetTotalMemory true > request.Memory then
-                common.Stop(outOfMemory request)
+                common.Stop(MemoryLimit.reason request.Memory)
 
     let report waiting =
         match request.Report with

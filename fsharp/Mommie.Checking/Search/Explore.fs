@@ -170,9 +170,7 @@ let run
             MaxStates = options.MaxStates
             MaxDepth = options.MaxDepth
             ContinueAfterFault = options.ContinueAfterViolation
-            Memory =
-                options.Memory
-                |> Option.defaultWith (fun () -> System.GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 10L * 8L)
+            Memory = MemoryLimit.bytes options
             Identity = lazy (identity options world.Plan)
             Checkpoint = options.Checkpoint |> Option.map (fun path -> path, options.CheckpointEvery)
             Resume = options.Resume

@@ -320,7 +320,7 @@ let run (walks: Walks) (request: Request) : Found * Walked =
             common.Forget()
 
             if GC.GetTotalMemory true > request.Memory then
-                common.Stop(outOfMemory request)
+                common.Stop(MemoryLimit.reason request.Memory)
 
     let conclude (w: Made) =
         match w.End with

@@ -152,10 +152,6 @@ let attemptOf (request: Request) : Attempt =
         DropsDead = not request.Dead.IsEmpty
     }
 
-/// Why a search stops that would take more memory than it may.
-let outOfMemory (request: Request) =
-    sprintf "the memory limit of %d MiB was reached" (max 1L (request.Memory / 1048576L))
-
 /// The runs that may lead to the state of a fault: one nearly always.
 let runsTo (visited: Visited) (fault: Fault) : uint64 list seq =
     match fault.Kind with

@@ -1,0 +1,71 @@
+/// The memory limit of a search.
+module internal Mommie.Checking.Search.MemoryLimit
+
+open System
+open System.Threading
+open Mommie.Checking.Result
+
+let private mebibyte: int64 = 1L <<< 20
+
+/// The limit that the options give, or most of the available memory. A small heap leaves more, for what a search allocates
+/// before it has stopped.
+let bytes (options: Options) : int64 =
+    match options.Memory with
+    | Some given -> given
+    | None ->
+        let available = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes
+        min (available / 10L * 8L) (max (available / 2L) (available - 256L * mebibyte))
+
+/// Why a search stops at this limit.
+let reason (limit: int64) : string =
+    $"the memory limit of {max 1L (limit / mebibyte)} MiB was reached"
+
+let private pollMilliseconds: int = 100
+
+/// Cancels a search that is well over its limit. A search looks at its memory only between states, where it can drop caches and
+/// spill, but the successors of a single state or a liveness graph can also fill the heap.
+[<Sealed>]
+type Watchdog(options: Options) =
+    let limit = bytes options
+    let threshold = float limit + float (max (limit / 8L) (64L * mebibyte))
+    let source = CancellationTokenSource.CreateLinkedTokenSource options.Cancel
+    let gate = obj ()
+    let mutable isWatching = true
+    let mutable hasFired = false
+
+    let isOver (collects: bool) : bool =
+        float (GC.GetTotalMemory collects) > threshold
+
+    let poll (_: obj | null) : unit =
+        // Polls would pile up behind a long collection, and each start another.
+        if Monitor.TryEnter gate then
+            try
+                if isWatching && not source.IsCancellationRequested && isOver false && isOver true then
+                    hasFired <- true
+                    source.Cancel()
+            finally
+                Monitor.Exit gate
+
+    let timer = new Timer(poll, null, pollMilliseconds, pollMilliseconds)
+
+    /// Cancelled by the caller or by the watchdog.
+    member _.Cancel: CancellationToken = source.Token
+
+    /// The result of a search that ran with `Cancel`. A violation stands. Nothing else does, since the later checks were cut short.
+    member _.Amend(result: ModelResult) : ModelResult =
+        let reword (text: string) : string =
+            text.Replace(": cancelled", ": " + reason limit, StringComparison.Ordinal)
+
+        if lock gate (fun () -> hasFired) && not result.Verdict.IsViolated then
+            { result with
+                Verdict = Verdict.Undecided(reason limit)
+                Diagnostics = [ for d in result.Diagnostics -> { d with Message = reword d.Message } ]
+            }
+        else
+            result
+
+    interface IDisposable with
+        member _.Dispose() =
+            lock gate (fun () -> isWatching <- false)
+            timer.Dispose()
+            source.Dispose()

@@ -1,0 +1,44 @@
+using Mommie.Cli.Tests.Deploying;
+using Xunit;
+
+namespace Mommie.Cli.Tests.Executable;
+
+/// <summary>The tool as a process with a heap of 512 MiB, as in a container.</summary>
+public sealed class MemoryLimitTests
+{
+    private const string Wide = """
+        PROGRAM Wide
+        ROLE Peer P;
+        NODE Peer IN P {
+          VAR SET<Int> held <- {};
+          INPUT put(Int a, Int b);
+          TRANSITION Put ON put(a, b) @@{ held <- (a .. b) UNION { a * b }; @@}
+        }
+        INVARIANT Small : FORALL p IN P : COUNT(p.held) <= 2000
+        MODEL m { P = { p1 }; INT 0 .. 999; }
+        """;
+
+    [Theory]
+    [InlineData("--memory=32M", "the memory limit of 32 MiB was reached")]
+    [InlineData("--workers=1", "the memory limit of 256 MiB was reached")]
+    [InlineData("--memory=4G", "the process ran out of memory")]
+    public void A_state_whose_successors_fill_the_heap_leaves_the_MODEL_undecided(string option, string reason)
+    {
+        TestTier.Sample(option, "--memory=32M");
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "There is no env.");
+        using var scratch = new Scratch();
+        var (code, output) = ExternalCommand.Run(
+            scratch.Root,
+            "env",
+            "DOTNET_GCHeapHardLimit=0x20000000",
+            "dotnet",
+            typeof(CommandLine).Assembly.Location,
+            "verify",
+            scratch.Write("Wide.mommie", Wide),
+            option
+        );
+        Assert.Contains(reason, output, StringComparison.Ordinal);
+        Assert.DoesNotContain("MOM8005", output, StringComparison.Ordinal);
+        Assert.Equal((int)ExitCode.Undecided, code);
+    }
+}
