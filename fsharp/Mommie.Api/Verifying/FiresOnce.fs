@@ -190,11 +190,14 @@ let private mentions (s: Result.Spent) (found: Result.Spent list) : bool =
     found
     |> List.exists (fun other -> other.Role = s.Role && other.Transition = s.Transition)
 
+/// The most states that an edit is tried on.
+let private mostStates: int64 = 20_000L
+
 /// Whether the edited program is valid and the finding is gone: from its text, and from the MODEL that showed it, if one did.
 let private helps
     (source: SourceText, file: SourceText)
     (shownBy: (Result.Options * Result.ModelResult) option)
-    (s: Result.Spent)
+    (s: Result.Spent, isInText: bool)
     (e: Edit)
     : bool =
     let text = file.Text.Substring(0, e.From) + e.Text + file.Text.Substring e.To
@@ -203,12 +206,14 @@ let private helps
     | None, _ -> false
     | Some program, _ when mentions s (OneShots.find program []) -> false
     | Some _, None -> true
+    // A search that is cut short has no findings. That shows something only if it is the edit that adds the states.
+    | Some _, Some(_, result) when result.DistinctStates >= mostStates -> isInText
     | Some program, Some(options, result) ->
         // An edit may make the MODEL infinite, with states that grow at each step.
         let again =
             Checker.check
                 { options with
-                    MaxStates = Some(System.Math.Clamp(10L * result.DistinctStates, 1_000L, 20_000L))
+                    MaxStates = Some(System.Math.Clamp(10L * result.DistinctStates, 1_000L, mostStates))
                     Checkpoint = None
                     Resume = None
                     Progress = None
@@ -262,7 +267,7 @@ let warnings
 
         match
             List.choose id [ naming file.Text program t s.Cause; repeating file t ] @ picks
-            |> List.tryFind (helps (source, file) shownBy s)
+            |> List.tryFind (helps (source, file) shownBy (s, mentions s (OneShots.find program [])))
         with
         | Some e ->
             warning

@@ -69,6 +69,34 @@ public sealed class OneShotTests
         Assert.Single(Assert.Single(report.Diagnostics, d => d.Code == "MOM4018").Fixes);
     }
 
+    [Fact]
+    public void A_MODEL_too_large_to_try_a_fix_on_gets_none()
+    {
+        var report = Verify(
+            """
+            PROGRAM Noise
+            ROLE Peer P;
+            RECORD Vote { Int term; }
+            NODE Peer IN P {
+              VAR Int term <- 0;
+              VAR Bool open <- TRUE;
+              VAR Int led <- 0;
+              VAR (Int, Int, Int) noise <- (0, 0, 0);
+              INPUT toggle();
+              INPUT stand();
+              INPUT hum(Int a, Int b, Int c);
+              TRANSITION Stand ON stand() @@{ term <- term + 1; PUBLISH [ME, ME, NOONE] Vote(term); @@}
+              TRANSITION Toggle ON toggle() @@{ open <- !open; @@}
+              TRANSITION Hum ON hum(a, b, c) WHERE led > 0 @@{ noise <- (a, b, c); @@}
+              TRANSITION Lead WHEN [ME, ME, NOONE] Vote v {{ term == term; }} WHERE open @@{ led <- led + 1; @@}
+            }
+            INVARIANT Few : FORALL p IN P : p.led + p.noise.1 < 99
+            MODEL m { P = { p1 }; INT 0 .. 19; INPUT toggle AT MOST 2; }
+            """
+        );
+        Assert.Empty(Assert.Single(report.Diagnostics, d => d.Code == "MOM4018").Fixes);
+    }
+
     [Theory]
     [InlineData("WHEN [P >= 1, ME, NOONE] Ack(round) WHERE !done", "done <- TRUE;")]
     [InlineData("WHEN [P >= 1, ME, NOONE] Ack a", "")]
