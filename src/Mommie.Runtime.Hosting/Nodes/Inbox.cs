@@ -137,7 +137,9 @@ internal sealed class Inbox(
         }
         else
         {
+            // Only a turn starts a flush, and the sender waits for this refusal, so nothing else may come to cause one.
             durable.Then(ReceiptOf(link, refusal));
+            loop.Ready(node);
         }
     }
 

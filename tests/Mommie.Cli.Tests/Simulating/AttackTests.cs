@@ -69,6 +69,17 @@ public sealed partial class AttackTests
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
     }
 
+    // In this run an idle client with unflushed entries gets a reply whose hash it has forgotten.
+    [Fact]
+    public void An_idle_node_with_a_log_asks_for_the_content_behind_a_hash()
+    {
+        var source = Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackupRepaired.mommie");
+        var file = Repository.PathOf("specs", "PrimaryBackup", "referenced.deploy");
+        var run = Tool.Run("simulate", source, "--deployment", file, "--no-invariants", "--seed", "158", "--runs", "1");
+        Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
+        Assert.Contains("2 of 2 calls answered", run.Output);
+    }
+
     [Theory]
     [InlineData("issuer", "changes its record type")]
     [InlineData("type", "changes who issued it")]
