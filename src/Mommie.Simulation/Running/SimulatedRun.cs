@@ -262,12 +262,12 @@ internal sealed class SimulatedRun
         pauses?.End();
         var living = Living();
         statements.StopPublishing();
-        var last = Steps + (MostStepsOfDelivery * system.Scale.Steps);
+        // Byzantine nodes may keep the others busy for ever, and one run must not use up the steps of all.
+        var last = Math.Min(most, Steps + (MostStepsOfDelivery * system.Scale.Steps));
         var (end, kept) = (scheduler.Now + (rest * 3), statements.KeptPromises);
         while (
             Violation is null
             && statements.IsOwing(living)
-            && Steps < most
             && Steps < last
             && scheduler.Now < end
             && !cancel.IsCancellationRequested
@@ -289,7 +289,7 @@ internal sealed class SimulatedRun
         {
             // What is accepted meanwhile may not have been attested to all.
             var accepted = statements.Auditable.Where(a => living.Contains(a.Holder)).TakeLast(MostShown).ToList();
-            if (HasRested(most, cancel))
+            if (HasRested(last, cancel))
             {
                 ShowAround(living, accepted.Where(a => statements.HasBelieved(a.Statement, a.Holder)));
             }
