@@ -128,6 +128,19 @@ internal sealed class Intruder : IDisposable
         return accepted;
     }
 
+    /// <summary>
+    /// Ends a run with a burst of altered copies of what was overheard. Few alterations are statements that a PUBLISH could have
+    /// sent, so the attacks during a run seldom hit on one.
+    /// </summary>
+    internal void Tamper()
+    {
+        var living = targets.FindAll(t => !t.Loop.IsStopped);
+        for (var i = 0; i < FinalAttacks && living.Count > 0 && known.Count > 0 && watch.Violation is null; i++)
+        {
+            Change(dice.Of(forgers), dice.Of(living), readdresses: i % 2 == 0);
+        }
+    }
+
     private void Later()
     {
         if (known.Count > 0 && left-- > 0)
@@ -162,7 +175,7 @@ internal sealed class Intruder : IDisposable
         switch (dice.Next(4))
         {
             case 0:
-                Change(forger, target);
+                Change(forger, target, readdresses: false);
                 break;
             case 1 when forger.Liar is { } liar:
                 var evidence = Unsaid(s => s.Auditors.IsAnyone || s.Auditors.Members.Contains(target.Me));
@@ -240,7 +253,7 @@ internal sealed class Intruder : IDisposable
     }
 
     // What somebody has said, with its tokens, to others or as something else.
-    private void Change(Forger forger, Seat target)
+    private void Change(Forger forger, Seat target, bool readdresses)
     {
         var isFromElsewhere = overheard.Messages.Count == 0 || dice.Next(4) == 0;
         if (isFromElsewhere && system.Recorded.Count == 0)
@@ -256,7 +269,10 @@ internal sealed class Intruder : IDisposable
 
         for (var i = 0; i < Attempts; i++)
         {
-            var (statement, part) = isFromElsewhere ? (said, "") : Changed(said);
+            var (statement, part) =
+                isFromElsewhere ? (said, "")
+                : readdresses ? (With(said, verifiers: ValueSet.Of(target.Me)), "for whom it is")
+                : Changed(said);
             if (
                 statement.Issuer == target.Me
                 || watch.IsPublished(statement)

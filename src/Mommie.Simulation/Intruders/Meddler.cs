@@ -6,7 +6,8 @@ namespace Mommie.Simulation;
 
 /// <summary>
 /// Byzantine nodes that forge no statement, and try to keep honest ones from arriving whole. They see every message as it is
-/// sealed and can overtake it with a copy that lacks its citations or part of its evidence. They also connect under other names.
+/// sealed and can overtake it with a copy that lacks its citations or part of its evidence. They also connect under other names,
+/// and attest selectively.
 /// </summary>
 internal sealed class Meddler : IDisposable
 {
@@ -43,6 +44,12 @@ internal sealed class Meddler : IDisposable
         foreach (var (number, seat) in seats.Except(targets).Index())
         {
             seat.FrameFaults = new(random.Other(number), Strip);
+        }
+
+        if (byzantine.Count > 1 && targets.Exists(t => t.Node.Setup.Notary.Attestations is not null))
+        {
+            var own = random.Other(-1);
+            scheduler.After(own.Between(ShortestPause, LongestPause), () => targets.ForEach(t => Favour(t, own)));
         }
     }
 
@@ -110,6 +117,33 @@ internal sealed class Meddler : IDisposable
         {
             // The deployment has no stages.
             target.Node.Receive(link, FrameKind.Statement, message);
+        }
+    }
+
+    // Byzantine nodes issue and attest a statement to one verifier alone, which may then have to convince the others of it.
+    private void Favour(Seat target, Dice own)
+    {
+        var statements = system
+            .Sayings.Where(s => byzantine.Contains(s.Issuer) && s.Auditors != Auditors.NoOne)
+            .Where(s => s.Verifiers.Contains(target.Me))
+            .ToList();
+        if (statements.Count == 0 || target.Loop.IsStopped)
+        {
+            return;
+        }
+
+        var statement = own.Of(statements);
+        foreach (var liar in byzantine.Where(target.Knows).OrderBy(liar => liar == statement.Issuer))
+        {
+            using var sealer = new Forger(system, liar, own);
+            var message =
+                liar == statement.Issuer ? sealer.Seal(statement, [], target.Me) : sealer.Attest(statement, target.Me);
+            if (message is not null)
+            {
+                watch.Sender = liar;
+                var link = new LooseLink(target.Loop, target.PeerOf(liar), target.Node.Setup.Limits);
+                target.Node.Receive(link, FrameKind.Statement, message);
+            }
         }
     }
 

@@ -240,6 +240,8 @@ internal sealed class SimulatedRun
             {
                 ShowAround(Living(), intruder.Issue());
             }
+
+            intruder.Tamper();
         }
 
         intruder?.Dispose();

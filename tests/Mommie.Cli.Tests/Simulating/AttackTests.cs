@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Mommie.Testing;
 using Xunit;
 
 namespace Mommie.Cli.Tests.Simulating;
@@ -28,7 +29,6 @@ public sealed partial class AttackTests
     private static readonly Dictionary<string, string> Shown = new()
     {
         ["PrimaryBackup/refuted/notary-circle"] = "LIVE",
-        ["Verdicts/refuted/few-attest"] = "AUDIT-TRANSFER",
     };
 
     // Their tokens fit a second statement, which refutes BIND, but INTAKE drops every such statement of these programs.
@@ -40,9 +40,12 @@ public sealed partial class AttackTests
         "PrimaryBackup/refuted/signature-without-type",
     ];
 
+    // The first breaks an INVARIANT and no statement: see DriftingClockTests. The second needs a program that cites.
+    private static readonly string[] RunElsewhere = ["Lease/refuted/tight", "Verdicts/refuted/few-attest"];
+
     /// <summary>The refuted deployments of specs/ whose programs admit the attack.</summary>
     public static TheoryData<string> Refuted =>
-        [.. Deployments().Where(d => d.Contains("/refuted/")).Except(Unexploitable)];
+        [.. Deployments().Where(d => d.Contains("/refuted/")).Except([.. Unexploitable, .. RunElsewhere])];
 
     /// <summary>Every deployment of specs/ that is proved.</summary>
     public static TheoryData<string> Proved => [.. Deployments().Where(d => !d.Contains("/refuted/"))];
@@ -67,6 +70,30 @@ public sealed partial class AttackTests
     {
         var run = Simulate(deployment, TestTier.Size("3000", "100000"));
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
+    }
+
+    [Fact]
+    public void Too_few_attesters_lose_a_citation()
+    {
+        TestTier.SkipUnlessLong("takes 20,000 steps");
+        using var scratch = new Scratch();
+        var text = ProgramFile
+            .text(Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackupRepaired.mommie"))
+            .Split("\nMODEL ")[0]
+            .Replace("PROGRAM PrimaryBackupRepaired", "PROGRAM FewReplicas")
+            .Replace("COUNT(R) == 3 * f + 1", "COUNT(R) == 2 * f + 1 && f >= 1");
+        var run = Tool.Run(
+            "simulate",
+            scratch.Write("FewReplicas.mommie", text),
+            "--deployment",
+            Repository.PathOf("specs", "Verdicts", "refuted", "few-attest.deploy"),
+            "--timeout",
+            "orderTimeout=250ms",
+            "--allow-unproved",
+            "--no-invariants"
+        );
+        Assert.Equal(ExitCode.Refuted, run.Code);
+        Assert.Matches("Order.* is never convinced", run.Output + run.Error);
     }
 
     // In this run an idle client with unflushed entries gets a reply whose hash it has forgotten.
