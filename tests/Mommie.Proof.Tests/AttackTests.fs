@@ -46,6 +46,12 @@ let private canHappen (w: Oracle.World) (tokens: Oracle.Tokens.Tokens) (o: Oblig
         |> List.exists (isSomebody >> not)
         ->
         Some false
+    | "AUTHENTIC"
+    | "KEYS" when
+        not (found "although the program does not|echoes what other members" o).IsEmpty
+        && List.contains o.Code (Oracle.UnusedLines.judge w tokens liars)
+        ->
+        Some true
     | "AUTHENTIC" ->
         told @"(\S+) now believes that (\S+) published"
         |> Option.bind (fun names ->
