@@ -29,10 +29,7 @@ public sealed partial class DeploymentRunTests
         var program = ProgramName().Match(File.ReadAllText(file)).Groups[1].Value;
         var source = Path.Combine(Path.GetDirectoryName(file)!, program + ".mommie");
         string[] load = File.Exists(Path.ChangeExtension(source, ".calls")) ? [] : ["--requests", "60"];
-        // Signatures take long on a busy machine, and a view change is no part of this.
-        string[] patience = program.StartsWith("Pbft", StringComparison.Ordinal)
-            ? ["--timeout", "requestTimeout=20s,newViewTimeout=40s"]
-            : [];
+        string[] patience = TimeoutsOf(program, deployment) is { } timeouts ? ["--timeout", timeouts] : [];
         using var scratch = new Scratch();
         var traces = scratch.PathOf("traces");
         var run = Tool.Run(["run", source, "--deployment", file, "--trace", traces, .. load, .. patience]);
@@ -42,6 +39,13 @@ public sealed partial class DeploymentRunTests
         Assert.True(replay.Code == ExitCode.Ok, replay.Output + replay.Error);
         Assert.DoesNotContain("trusts the statements", replay.Output);
     }
+
+    // Signatures take long on a busy machine, as do 26 processes, and a change of leader is no part of this.
+    private static string? TimeoutsOf(string program, string deployment) =>
+        program.StartsWith("Pbft", StringComparison.Ordinal) ? "requestTimeout=20s,newViewTimeout=40s"
+        : program == "Raft" ? "electionTimeout=3s"
+        : deployment.EndsWith("/large", StringComparison.Ordinal) ? "patience=30s"
+        : null;
 
     [GeneratedRegex("DEPLOYMENT \\w+ FOR (\\w+)")]
     private static partial Regex ProgramName();
