@@ -535,16 +535,13 @@ type private Replayer(started: Started, recording: Recording) =
         found
 
     /// The initial states that are as the trace tells its start.
-    member _.Start(placements: (Value * Value) list) : Result<State list, string> =
+    member _.Start(isPlacement: Value * Value -> bool) : Result<State list, string> =
         try
             let named = Option.defaultValue [] >> List.map telling.Principal >> set
             let liars = named recording.Trace.Start.Byzantine
             let stopping = named recording.Trace.Start.MayCrash
 
-            match
-                placements
-                |> List.filter (fun (byz, crashing) -> Value.Same(byz, liars) && Value.Same(crashing, stopping))
-            with
+            match List.filter isPlacement [ liars, stopping ] with
             | [] ->
                 let show = Show.value world.Program
 
@@ -642,7 +639,7 @@ let replay
         | Ok started ->
             started.Compiler.OneLieForAll <- false
 
-            match placements started, TracedHashes.install started.World recording with
+            match ModelValues.placementTest started, TracedHashes.install started.World recording with
             | Error d, _ -> Error [ d ]
             | _, Error message ->
                 Ok(
@@ -653,7 +650,7 @@ let replay
                             Message = message
                         }
                 )
-            | Ok placements, Ok recording ->
+            | Ok isPlacement, Ok recording ->
                 let recording = withoutOutputRecords started recording
                 let replayer = Replayer(started, recording)
 
@@ -686,6 +683,6 @@ let replay
                         | Ok next -> go (at + 1) next rest
                         | Error reason -> refused at reason
 
-                match replayer.Start placements with
+                match replayer.Start isPlacement with
                 | Ok frontier -> Ok(go 1 frontier recording.Trace.Steps)
                 | Error message -> Ok(refused 0 { Span = model.Span; Message = message })

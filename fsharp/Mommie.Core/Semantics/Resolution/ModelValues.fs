@@ -1,5 +1,5 @@
 /// Evaluates the items of a MODEL: its constants, limits and placements of faults.
-module internal Mommie.Core.Semantics.ModelValues
+module Mommie.Core.Semantics.ModelValues
 
 open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
@@ -10,7 +10,7 @@ open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Start
 
 /// A machine without nodes, in which the items are evaluated. Its constants are unset until `settings` has run.
-let evaluator (program: Program) (model: Model) : Started =
+let internal evaluator (program: Program) (model: Model) : Started =
     let declarations =
         { program with
             Nodes = []
@@ -73,27 +73,35 @@ let private clauses (started: Started) (kind: FaultKind) : (Value * (Value -> bo
 let private covered (started: Started) (kind: FaultKind) : Value =
     clauses started kind |> List.map fst |> List.fold union emptySet
 
-/// The sets of principals, none of them `excluded`, that the clauses of one kind allow.
-let private allowed (started: Started) (kind: FaultKind) (excluded: Value) : Value[] =
+/// Whether the clauses of one kind allow a set of principals, of which none may be `excluded`.
+let private permits (started: Started) (kind: FaultKind) (excluded: Value) : Value -> bool =
     let limits = clauses started kind
+    let candidates = minus (covered started kind) excluded
+
+    fun chosen ->
+        (minus chosen candidates).Items.Length = 0
+        && limits
+           |> List.forall (fun (members, isWithin) -> isWithin (intersect chosen members))
+
+/// All the sets that `permits` accepts.
+let private allowed (started: Started) (kind: FaultKind) (excluded: Value) : Value[] =
     let candidates = (minus (covered started kind) excluded).Items
 
-    let isAllowed (chosen: Value) : bool =
-        limits
-        |> List.forall (fun (members, isWithin) -> isWithin (intersect chosen members))
-
     Universe.subsets "the placements of faults" candidates candidates.Length
-    |> Array.filter isAllowed
+    |> Array.filter (permits started kind excluded)
+
+let private isPlacement (started: Started) (byz: Value, mayCrash: Value) : bool =
+    permits started FaultKind.Byzantine emptySet byz
+    && permits started FaultKind.Crash byz mayCrash
 
 let private placements (started: Started) (hasCrashes: bool) : Settings.Placements =
-    let byzantine = allowed started FaultKind.Byzantine emptySet
     let crashing: Value -> Value[] = allowed started FaultKind.Crash
 
     match started.World.Model.Faulty with
     | None ->
         Ok
             [
-                for byz in byzantine do
+                for byz in allowed started FaultKind.Byzantine emptySet do
                     for mayCrash in (if hasCrashes then crashing byz else [| emptySet |]) -> byz, mayCrash
             ]
     | Some e ->
@@ -101,13 +109,27 @@ let private placements (started: Started) (hasCrashes: bool) : Settings.Placemen
         let byz = intersect faulty (covered started FaultKind.Byzantine)
         let rest = minus faulty byz
 
-        if Array.contains byz byzantine && Array.contains rest (crashing byz) then
+        if isPlacement started (byz, rest) then
             Ok [ byz, (if hasCrashes then rest else emptySet) ]
         else
             $"FAULTY = {Show.value started.World.Program faulty} is not a placement that FAULTS allows"
             |> Diagnostic.error "MOM4004" e.Span
             |> Diagnostic.withMend "Take out principals, or allow more faults in FAULTS."
             |> Error
+
+/// Tests whether a pair is among a machine's `placements`, which for a large cluster are too many to list. Raises `NoValue`.
+let placementTest (started: Started) : Result<Value * Value -> bool, Diagnostic> =
+    let isAmong (listed: (Value * Value) list) (byz: Value, mayCrash: Value) : bool =
+        listed
+        |> List.exists (fun (b, c) -> Value.Same(b, byz) && Value.Same(c, mayCrash))
+
+    let isAllowed (byz: Value, mayCrash: Value) : bool =
+        (started.World.Plan.Crashes || mayCrash.Items.Length = 0)
+        && isPlacement started (byz, mayCrash)
+
+    match started.World.Model.Faulty with
+    | Some _ -> Start.placements started |> Result.map isAmong
+    | None -> Ok isAllowed
 
 /// An error for each negative AT MOST of FAULTS or INPUT: it would rule out every run, or every call, without a word.
 let private negativeBounds (started: Started) : Diagnostic list =
@@ -154,7 +176,7 @@ let private limits (started: Started) : Settings.Settings =
     }
 
 /// The values of the items of an `evaluator`'s MODEL, or why some have none.
-let settings (started: Started) : Result<Settings.Settings, Diagnostic list> =
+let internal settings (started: Started) : Result<Settings.Settings, Diagnostic list> =
     try
         match setConstants started started.World.Model.Constants with
         | [] ->
