@@ -50,9 +50,10 @@ public sealed class SearchTests
         var report = Optimize(Objective.Cpu, clients: 1, prices: Usual with { Tokens = tokens });
         Assert.DoesNotContain("[Batching]", report.Text);
         Assert.Contains("K -> * : RSA;", report.Text);
-        // That signature alone would be proved and cheaper, but the store could not connect.
+        // That signature alone is proved too, and its nodes connect, but it saves less than the 2% that a change needs.
         var signedOnly = report.Alternatives.Single(a => a.Changes is [{ Subject: "K -> S", Value: "RSA" }]);
-        Assert.Contains("s1 has no key", signedOnly.Obstacle);
+        Assert.Null(signedOnly.Obstacle);
+        Assert.InRange(signedOnly.Estimated!.Cpu / report.Alternatives[0].Estimated!.Cpu, 0.98, 1);
     }
 
     [Fact]
