@@ -176,8 +176,7 @@ and private openEnded (e: Expr) : Doc =
                 ])
             e
     | Choose(g, e) -> body (Concat [ Text "CHOOSE "; generator g; Text " :" ]) e
-    | Closure(g, start, step) ->
-        body (Concat [ traversal "CLOSURE" g "FROM"; expr start; Text " :" ]) step
+    | Closure(g, start, step) -> body (Concat [ traversal "CLOSURE" g "FROM"; expr start; Text " :" ]) step
     | Let(n, value, e) -> Group(Concat [ Text("LET " + n.Text + " = "); nest (expr value); Text " :"; Line; expr e ])
     | IfThenElse(c, a, b) ->
         Group(
@@ -281,7 +280,12 @@ and generator (g: Generator) : Doc =
 
 /// `CLOSURE x IN S FROM ` or `SORT x IN S BY `
 and private traversal (first: string) (g: Generator) (next: string) : Doc =
-    Concat [ Text $"{first} {g.Variable.Text} IN "; beforeWord setExpr g.Source; Text $" {next} " ]
+    Concat
+        [
+            Text $"{first} {g.Variable.Text} IN "
+            beforeWord setExpr g.Source
+            Text $" {next} "
+        ]
 
 and private issuer (slot: IssuerSlot) : Doc =
     let set (binder: Name option) (s: Expr) =
