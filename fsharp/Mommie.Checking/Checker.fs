@@ -301,10 +301,10 @@ let internal search (options: Options) (resolved: ResolvedModel) (check: Check) 
         |> watchdog.Amend
     with
     | Search.BreadthFirst.CannotResume reason -> refused (cannotResume options resolved.Model reason)
-    | error when (error.GetBaseException() :? System.OutOfMemoryException) ->
+    | error when Search.MemoryLimit.isExhaustion error ->
         let exhausted: Refusal =
             {
-                Reason = "the process ran out of memory"
+                Reason = Search.MemoryLimit.exhausted
                 Errors = []
             }
 

@@ -284,7 +284,7 @@ let private resolution (world: World) (made: Attempt list) (outside: State seq) 
     }
 
 /// `take` chooses how many of the attempts are made.
-let private search
+let private searchUnwatched
     (options: Result.Options)
     (program: Program)
     (model: Model)
@@ -339,6 +339,39 @@ let private search
     | TooLarge message -> failed (Diagnostic.error "MOM4011" model.Span $"MODEL {model.Name}: {message}")
     | Interrupted ->
         failed (Diagnostic.warning "MOM4029" scenario.DeclaredAt $"SCENARIO {scenario.Title} is undecided: cancelled")
+    | error when Search.MemoryLimit.isExhaustion error ->
+        $"SCENARIO {scenario.Title} is undecided: {Search.MemoryLimit.exhausted}"
+        |> Diagnostic.warning "MOM4029" scenario.DeclaredAt
+        |> failed
+
+/// The same within the memory limit. A search that the watchdog cancels is cut short, like one that the user does.
+let private search
+    (options: Result.Options)
+    (program: Program)
+    (model: Model)
+    (written: Scenario)
+    (take: Attempt seq -> Attempt list)
+    : Resolution * Report =
+    use watchdog = new Search.MemoryLimit.Watchdog(options)
+
+    let watched: Result.Options =
+        { options with
+            Cancel = watchdog.Cancel
+        }
+
+    let found, outcome = searchUnwatched watched program model written take
+
+    let reword (problem: Diagnostic) : Diagnostic =
+        { problem with
+            Message = watchdog.Reword problem.Message
+        }
+
+    { found with
+        CutShort = Option.map watchdog.Reword found.CutShort
+    },
+    { outcome with
+        Problem = Option.map reword outcome.Problem
+    }
 
 /// Whether some run of the MODEL, from its initial states, matches the scenario.
 let test (options: Result.Options) (program: Program) (model: Model) (scenario: Scenario) : Report =

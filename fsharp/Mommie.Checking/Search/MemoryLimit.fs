@@ -2,6 +2,7 @@
 module internal Mommie.Checking.Search.MemoryLimit
 
 open System
+open System.Text.RegularExpressions
 open System.Threading
 open Mommie.Checking.Result
 
@@ -19,6 +20,13 @@ let bytes (options: Options) : int64 =
 /// Why a search stops at this limit.
 let reason (limit: int64) : string =
     $"the memory limit of {max 1L (limit / mebibyte)} MiB was reached"
+
+/// Why a search stops whose limit is more than the process can have.
+let exhausted: string = "the process ran out of memory"
+
+/// Whether a full heap caused the exception, perhaps by failing a type's initializer.
+let isExhaustion (error: exn) : bool =
+    error.GetBaseException() :? OutOfMemoryException
 
 let private pollMilliseconds: int = 100
 
@@ -51,15 +59,24 @@ type Watchdog(options: Options) =
     /// Cancelled by the caller or by the watchdog.
     member _.Cancel: CancellationToken = source.Token
 
-    /// The result of a search that ran with `Cancel`. A violation stands. Nothing else does, since the later checks were cut short.
-    member _.Amend(result: ModelResult) : ModelResult =
-        let reword (text: string) : string =
-            text.Replace(": cancelled", ": " + reason limit, StringComparison.Ordinal)
+    /// A message of the search, which gives the limit as the reason if it was the watchdog that cancelled.
+    member _.Reword(text: string) : string =
+        if lock gate (fun () -> hasFired) then
+            Regex.Replace(text, @"(?<=^|: )cancelled|(?<=\()cancelled(?=\))", reason limit)
+        else
+            text
 
+    /// The result of a search that ran with `Cancel`. A violation stands. Nothing else does, since the later checks were cut short.
+    member this.Amend(result: ModelResult) : ModelResult =
         if lock gate (fun () -> hasFired) && not result.Verdict.IsViolated then
             { result with
                 Verdict = Verdict.Undecided(reason limit)
-                Diagnostics = [ for d in result.Diagnostics -> { d with Message = reword d.Message } ]
+                Diagnostics =
+                    result.Diagnostics
+                    |> List.map (fun d ->
+                        { d with
+                            Message = this.Reword d.Message
+                        })
             }
         else
             result

@@ -25,6 +25,19 @@ public sealed class MemoryLimitTests
     public void A_state_whose_successors_fill_the_heap_leaves_the_MODEL_undecided(string option, string reason)
     {
         TestTier.Sample(option, "--memory=32M");
+        ExpectUndecided(Wide, option, reason);
+    }
+
+    [Fact]
+    public void So_does_a_scenario()
+    {
+        TestTier.SkipUnlessLong("fills the heap twice");
+        var text = Wide + "\nSCENARIO never IN m { ...; EXPECT COUNT(p1.held) > 2000; }";
+        ExpectUndecided(text, "--memory=32M", "never in MODEL m is undecided (the memory limit of 32 MiB was reached)");
+    }
+
+    private static void ExpectUndecided(string program, string option, string reason)
+    {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "There is no env.");
         using var scratch = new Scratch();
         var (code, output) = ExternalCommand.Run(
@@ -34,7 +47,7 @@ public sealed class MemoryLimitTests
             "dotnet",
             typeof(CommandLine).Assembly.Location,
             "verify",
-            scratch.Write("Wide.mommie", Wide),
+            scratch.Write("Wide.mommie", program),
             option
         );
         Assert.Contains(reason, output, StringComparison.Ordinal);
