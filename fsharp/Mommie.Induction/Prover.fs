@@ -67,13 +67,13 @@ let private limited (cancel: CancellationToken) (limit: TimeSpan) : Cancellation
 
     source
 
-/// Cancels a source once the process has used some more CPU time.
+/// Cancels a source once the budget has gone by both in the process's CPU time and by the clock, since other threads use CPU too.
 let private cancelAfterCpu (budget: TimeSpan) (source: CancellationTokenSource) : IDisposable =
-    let deadline = Environment.CpuUsage.TotalTime + budget
+    let usedBefore, clock = Environment.CpuUsage.TotalTime, Stopwatch.StartNew()
 
     let poll (_: obj | null) : unit =
         try
-            if Environment.CpuUsage.TotalTime > deadline then
+            if min (Environment.CpuUsage.TotalTime - usedBefore) clock.Elapsed > budget then
                 source.Cancel()
         with :? ObjectDisposedException ->
             ()
