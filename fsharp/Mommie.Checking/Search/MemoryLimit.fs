@@ -35,7 +35,15 @@ let private pollMilliseconds: int = 100
 [<Sealed>]
 type Watchdog(options: Options) =
     let limit = bytes options
-    let threshold = float limit + float (max (limit / 8L) (64L * mebibyte))
+
+    // A search that is stopped within a state cannot be saved, so one with a checkpoint may first use what memory there is.
+    let tolerated =
+        if options.Checkpoint.IsSome then
+            max limit (bytes { options with Memory = None })
+        else
+            limit
+
+    let threshold = float tolerated + float (max (tolerated / 8L) (64L * mebibyte))
     let source = CancellationTokenSource.CreateLinkedTokenSource options.Cancel
     let gate = obj ()
     let mutable isWatching = true
