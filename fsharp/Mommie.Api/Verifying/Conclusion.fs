@@ -40,7 +40,7 @@ let refused source loaded diagnostics : VerifyReport =
 /// The report on what was found out, with the worst verdict. Where nothing was checked, that is said.
 let report'
     (source: SourceText)
-    loaded
+    (loaded: Load.Loaded)
     (diagnostics: Diagnostic list)
     (models: ModelReport list)
     (proofs: DeploymentReport list)
@@ -58,6 +58,12 @@ let report'
         && List.forall checkedNothing models
         && induction
            |> Option.forall (fun i -> i.Invariants.Count + i.Obligations.Count = 0)
+
+    // A search that stops early never gets to its PROPERTYs, and its verdict says why.
+    let stoppedEarly (m: ModelReport) : bool =
+        m.Verdict = ModelVerdict.Undecided
+        && loaded.Program
+           |> Option.exists (fun p -> p.Models |> List.exists (fun d -> d.Name = m.Name && not d.Check.IsEmpty))
 
     let claims = induction |> Option.toList |> Seq.collect _.Claims
 
@@ -97,7 +103,7 @@ let report'
                 Diagnostic.warning "MOM8005" (Load.wholeFile source.Path) "the program has no INVARIANT to prove"
                 |> Diagnostic.withMend "Add an INVARIANT."
             ]
-        elif nothing then
+        elif nothing && not (List.exists stoppedEarly models) then
             diagnostics
             @ [
                 Diagnostic.warning
