@@ -25,7 +25,7 @@ public sealed class MemoryLimitTests
     public void A_state_whose_successors_fill_the_heap_leaves_the_MODEL_undecided(string option, string reason)
     {
         TestTier.Sample(option, "--memory=32M");
-        ExpectUndecided(Wide, option, reason);
+        ExpectUndecided(Wide, reason, option);
     }
 
     [Fact]
@@ -33,22 +33,35 @@ public sealed class MemoryLimitTests
     {
         TestTier.SkipUnlessLong("fills the heap twice");
         var text = Wide + "\nSCENARIO never IN m { ...; EXPECT COUNT(p1.held) > 2000; }";
-        ExpectUndecided(text, "--memory=32M", "never in MODEL m is undecided (the memory limit of 32 MiB was reached)");
+        ExpectUndecided(text, "never in MODEL m is undecided (the memory limit of 32 MiB was reached)", "--memory=32M");
     }
 
-    private static void ExpectUndecided(string program, string option, string reason)
+    [Fact]
+    public void A_search_with_a_checkpoint_finishes_its_state_and_is_saved()
+    {
+        // The successors of the initial state need more than the limit and its margin, but fit into the heap.
+        var text = Wide.Replace("0 .. 999", "0 .. 349", StringComparison.Ordinal);
+        using var scratch = new Scratch();
+        var checkpoint = scratch.PathOf("checkpoint");
+        ExpectUndecided(text, "the memory limit of 1 MiB", "--model=m", "--memory=1M", $"--checkpoint={checkpoint}");
+        Assert.True(File.Exists(checkpoint));
+    }
+
+    private static void ExpectUndecided(string program, string reason, params string[] options)
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "There is no env.");
         using var scratch = new Scratch();
         var (code, output) = ExternalCommand.Run(
             scratch.Root,
             "env",
-            "DOTNET_GCHeapHardLimit=0x20000000",
-            "dotnet",
-            typeof(CommandLine).Assembly.Location,
-            "verify",
-            scratch.Write("Wide.mommie", program),
-            option
+            [
+                "DOTNET_GCHeapHardLimit=0x20000000",
+                "dotnet",
+                typeof(CommandLine).Assembly.Location,
+                "verify",
+                scratch.Write("Wide.mommie", program),
+                .. options,
+            ]
         );
         Assert.Contains(reason, output, StringComparison.Ordinal);
         Assert.DoesNotContain("MOM8005", output, StringComparison.Ordinal);
