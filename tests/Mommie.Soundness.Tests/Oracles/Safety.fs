@@ -124,15 +124,17 @@ let private excusingCitations (failing: Space) (program: Program, other: Space) 
         Outcome.Excused "a citation that calls a NODE function is taken to match its whole type"
     | _ -> outcome
 
+/// Whether the failure lies in the expression, or in a FUNCTION that it reaches.
+let private mayCause (program: Program) (failure: Firing.Failure) : Expr -> bool =
+    Failures.exists program (fun e _ -> Span.same e.Span failure.Span || Span.isWithin e.Span failure.Span)
+
 /// Whether the space ends because a condition of LIES is undefined.
-let private failsInLies (model: Model) (space: Space) : bool =
+let failsInLies (subject: Subject) (space: Space) : bool =
     match space.Ending with
     | Ending.Failed failure ->
-        model.Lies
+        subject.Model.Lies
         |> List.collect _.Conditions
-        |> List.exists (fun condition ->
-            Span.same condition.Span failure.Span
-            || Span.isWithin condition.Span failure.Span)
+        |> List.exists (mayCause subject.Program failure)
     | _ -> false
 
 /// Whether the space ends with an error in the trigger of a transition that a `bound` line about evaluation errors names.
@@ -143,16 +145,13 @@ let private isAnnounced (program: Program) (space: Space) : bool =
         |> List.collect (fun line -> List.ofArray (line.Substring(line.LastIndexOf ':' + 1).Split ','))
         |> List.map _.Trim()
 
-    let mayCause (failure: Firing.Failure) : Expr -> bool =
-        Failures.exists program (fun e _ -> Span.same e.Span failure.Span || Span.isWithin e.Span failure.Span)
-
     match space.Ending with
     | Ending.Failed failure ->
         program.Nodes
         |> List.collect _.Transitions
         |> List.exists (fun t ->
             List.contains t.Name named
-            && List.exists (mayCause failure) (Walk.triggerExprs t))
+            && List.exists (mayCause program failure) (Walk.triggerExprs t))
     | _ -> false
 
 let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
@@ -173,7 +172,7 @@ let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
             match areSame ("the default", subject.Space) ("the unreduced search", space) with
             | Outcome.Agrees when space.States % 3L = 0L && (space.Ending.IsExhausted || space.Ending.IsFailed) ->
                 combine [ Outcome.Agrees; engine () ]
-            | Outcome.Differs _ when subject.Space.Ending.IsExhausted && failsInLies subject.Model space ->
+            | Outcome.Differs _ when subject.Space.Ending.IsExhausted && failsInLies subject space ->
                 Outcome.Excused "LIES is evaluated only on lies that a pattern examines"
             | Outcome.Differs _ when
                 off.Contains Reduction.Deliver

@@ -102,19 +102,14 @@ let private safety (jvm: ResidentTlc.Jvm) (subject: Subject) : Outcome =
                                     Cause = Some(ErrorKind.Overflow | ErrorKind.RangeTooLarge)
                                 },
       _ -> Outcome.Excused "TLC has other limits on integers"
-    | Exploration.Ending.Failed failure, _ ->
+    | Exploration.Ending.Failed _, _ ->
         let program =
             { subject.Program with
                 Models = [ { subject.Model with Check = probes } ]
             }
 
-        let isInLies =
-            subject.Model.Lies
-            |> List.collect _.Conditions
-            |> List.exists (fun condition -> Mommie.Core.Text.Span.isWithin condition.Span failure.Span)
-
         match ask jvm false program (_.Verdict >> expect "TLC on the error" false) with
-        | Outcome.Differs why when isInLies && why.StartsWith "TLC is undecided" ->
+        | Outcome.Differs why when Safety.failsInLies subject subject.Space && why.StartsWith "TLC is undecided" ->
             Outcome.Excused "TLC fails on LIES in a state in which no pattern examines the lie"
         | outcome -> outcome
     | _, [] -> Outcome.Skipped
