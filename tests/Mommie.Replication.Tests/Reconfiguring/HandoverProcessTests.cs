@@ -108,8 +108,16 @@ public sealed class HandoverProcessTests(ITestOutputHelper output)
             await run.UntilAsync(() => !File.Exists(file) && !killed.Except(store.Exited).Any(), $"the step {step}");
             store.Kill(killed);
 
-            // Without a quorum, the handover has to wait for the restart.
-            await (victim == "all" ? Task.CompletedTask : run.EpochAsync([.. members.Except(killed)], epoch));
+            // Until the seal, a handover waits for every member of the new epoch. Calls need only a quorum.
+            if (victim != "all")
+            {
+                await (
+                    step < HandoverStep.Sealed && killed.Intersect(members).Any()
+                        ? run.ProgressAsync($"{victim} down since {step}")
+                        : run.EpochAsync([.. members.Except(killed)], epoch)
+                );
+            }
+
             Array.ForEach(killed, store.Start);
             await run.EpochAsync(members, epoch);
             await run.UntilAsync(
