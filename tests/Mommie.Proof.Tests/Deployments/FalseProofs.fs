@@ -162,6 +162,27 @@ let private members =
         "members of a set with channels among them", "ALL", "S <-> S : Plain;\n[Channels]\nS <-> S : VPN;", []
     ]
 
+/// Honest issuers name the auditors in `slot`, where `b` is one member. Whoever may audit X also cites it.
+let private citedOnward (faults: string) (slot: string) : string =
+    $$"""
+    PROGRAM Onward
+    ROLE Alpha A; ROLE Beta B; ROLE Gamma G;
+    ASSUME COUNT(A) == 4 && COUNT(B) == 3 && COUNT(G) == 1;
+    {{faults}}
+    RECORD X { Int n; }
+    RECORD Y { Int n; }
+    NODE Alpha IN A { INPUT go(Beta b); TRANSITION Send ON go(b) @@{ PUBLISH [ME, G, {{slot}}] X(1); @@} }
+    NODE Beta IN B {
+      INPUT pass(Beta b);
+      TRANSITION Pass ON pass(b) WHERE KNOWN [_, _, b] X @@{ PUBLISH [ME, b, NOONE] Y(2) CITING [_, _, b] X; @@}
+    }
+    """
+
+/// Only b1 and the verifier can check the evidence for b1.
+let private evidenceForOne: string =
+    "[Principals]\na1 : Alpha; b1 : Beta; g1 : Gamma;\n[Authentication]\n* <-> * : HMAC-SHA256;\n"
+    + "[Non-repudiation]\na1 -> g1, b1 : GROUP-HMAC-SHA256;\n* -> * : ED25519;\n"
+
 [<Tests>]
 let tests =
     testList
@@ -249,6 +270,16 @@ let tests =
                     else
                         Expect.equal (refuted r) [ "AUDIT-TRANSFER" ] (describe r)
                         Expect.equal r.Verdict DeploymentVerdict.Refuted "refuted"
+                }
+
+            for slot in [ "b"; "{ b }"; "B INTERSECT { b }" ] do
+                test $"a Byzantine issuer names two auditors where its PUBLISH has {slot}" {
+                    let faults = "FAULTS { A BYZANTINE AT MOST 1; }"
+                    let lying = verify (citedOnward faults slot) evidenceForOne
+                    Expect.equal (refuted lying) [ "AUDIT-TRANSFER" ] (describe lying)
+
+                    let honest = verify (citedOnward "" slot) evidenceForOne
+                    Expect.equal honest.Verdict DeploymentVerdict.Proved (describe honest)
                 }
 
             test "a threshold that liars and those that stop keep together is proved" {

@@ -58,8 +58,9 @@ let rec private openParts (program: Program) (slot: Expr) : (Expr * bool) list =
     | Binary(BinaryOp.Minus, a, b) -> again a @ [ for part, _ in again b -> part, false ]
     | _ -> [ slot, true ]
 
-/// Whether the slots admit every pair of verifier and auditor that their bounds do. They admit fewer if a value from
-/// the state occurs twice or is subtracted, as in `[ME, c, c]` and `R MINUS { leader }`.
+/// Whether the slots admit every pair of verifier and auditor, and of two auditors, that their bounds do. They admit fewer if
+/// a value from the state occurs twice or is subtracted, as in `[ME, c, c]` and `R MINUS { leader }`, or is a single auditor.
+/// Receivers do not count auditors, so a Byzantine issuer can name two for `[ME, V, c]`, and one can cite to the other.
 let isTight (program: Program) (publication: Publications.Publication) : bool =
     let slots = [ publication.Publish.Verifiers; publication.Publish.Auditors ]
     let parts = List.collect (openParts program) slots
@@ -70,5 +71,7 @@ let isTight (program: Program) (publication: Publications.Publication) : bool =
         | _ -> false
 
     List.forall snd parts
+    && openParts program publication.Publish.Auditors
+       |> List.forall (fun (part, _) -> part.Type.IsTSet)
     && (List.distinct parts).Length = parts.Length
     && not (List.exists (Walk.exists subtractsFromAnybody) slots)
