@@ -27,15 +27,21 @@ public sealed class LatencyTests(ITestOutputHelper output)
         using var http = new HttpClient { BaseAddress = store.Url };
         var write = await MedianAsync(() => http.PutAsync("key", new StringContent("value"), Cancel));
         await Task.Delay(TimeSpan.FromSeconds(1), Cancel);
-        var syncs = new FileInfo(counter).Length;
+        var (afterWrites, clock) = (new FileInfo(counter).Length, Stopwatch.StartNew());
         var read = await MedianAsync(() => http.GetAsync("key", Cancel));
+
+        // Reads advance the service's time up to ten times a second, and each replica syncs at most twice for that.
+        var ticks = 1 + (long)Math.Ceiling(10 * clock.Elapsed.TotalSeconds);
+        await Task.Delay(TimeSpan.FromSeconds(1), Cancel);
+        var afterReads = new FileInfo(counter).Length;
         await Task.Delay(TimeSpan.FromSeconds(5), Cancel);
 
-        output.WriteLine($"write {write:F1} ms, read {read:F1} ms");
+        output.WriteLine($"write {write:F1} ms, read {read:F1} ms, {afterReads - afterWrites} syncs for 200 reads");
         Assert.Multiple(
             () => Assert.InRange(write, 20, 30),
             () => Assert.InRange(read, 0, 5),
-            () => Assert.Equal(syncs, new FileInfo(counter).Length)
+            () => Assert.InRange(afterReads - afterWrites, 0, ticks * 2 * store.Replicas.Count),
+            () => Assert.Equal(afterReads, new FileInfo(counter).Length)
         );
     }
 
