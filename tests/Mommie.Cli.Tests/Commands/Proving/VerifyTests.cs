@@ -123,7 +123,12 @@ public sealed class VerifyTests
     [Fact]
     public void A_search_that_stops_before_its_only_PROPERTY_does_not_ask_for_a_MODEL()
     {
-        var outcome = Tool.RunWith(Programs.Counter("PROPERTY Ends : EVENTUALLY TRUE"), "verify", "-", "--max-states=2");
+        var outcome = Tool.RunWith(
+            Programs.Counter("PROPERTY Ends : EVENTUALLY TRUE"),
+            "verify",
+            "-",
+            "--max-states=2"
+        );
         Assert.Equal(ExitCode.Undecided, outcome.Code);
         Assert.Contains("2 states", outcome.Output);
         Assert.DoesNotContain("MOM8005", outcome.Output);
