@@ -116,8 +116,8 @@ public sealed class SimulateTests
         var run = Simulate(scratch, program, deployment, changes, $"--steps {Steps} {options}");
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
         using var json = JsonDocument.Parse(run.Output);
-        // The services also spend steps on fetching chunks, and some on flushes and recovery.
-        var stepsPerFiring = program.StartsWith("Services/", StringComparison.Ordinal) ? 20 : 10;
+        // Nodes with a WAL also spend steps on flushes and recovery, and PbftService on fetching chunks.
+        var stepsPerFiring = options.Contains("--log-mode") || program == "Services/PbftService" ? 20 : 10;
         var firings = json.RootElement.GetProperty("firings").GetInt64();
         Assert.InRange(firings, (long.Parse(Steps) / stepsPerFiring) + 1, long.MaxValue);
         Assert.Equal(0, json.RootElement.GetProperty("notChecked").GetArrayLength());
