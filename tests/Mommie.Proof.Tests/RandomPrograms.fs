@@ -437,9 +437,43 @@ let private size (r: Random) : Size =
     | 8 -> of' exact "f = 0; " (people 3 1) []
     | _ -> of' "ASSUME COUNT(R) >= 3 * f + 1; ASSUME f > 0;" "" (people 3 5) three
 
-/// Compares one random deployment of one random program; whether all is proved. An `extended` program has a RELAY, and may
-/// bound the faults of R by a weight of 1.
-let private compare (extended: bool) (seed: int) =
+/// A deployment in which some replicas rely on z. Only z's route to the other replicas may be broken, so that no other fault
+/// hides it.
+let private relyingDeployment (r: Random) (names: Names) : string =
+    let reliant = pick r [ "Q"; "PRIMARY" ]
+    let asVerifiers = chance r 50
+
+    let lines =
+        [
+            "[Authentication]"
+            if asVerifiers then
+                $"C, R, S -> {reliant} : TTP(z);"
+            "C, R, S -> * : ED25519;"
+            $"z -> C, S, {reliant} : HMAC-SHA256;"
+            if chance r 75 then
+                let route = pick r [ "HMAC-SHA256"; "TTP(t)"; "TTP(t)"; "TTP(z)"; "SIG" ]
+                $"z -> R : {route};"
+            for line in [ "z -> t"; "t -> R" ] do
+                if chance r 60 then
+                    $"{line} : HMAC-SHA256;"
+            if not asVerifiers then
+                "[Non-repudiation]"
+                $"* -> {reliant} : TTP(z);"
+                "* -> * : ED25519;"
+        ]
+
+    OracleTests.own r + names.Preamble + String.concat "\n" lines
+
+type private Variety =
+    | Ordinary
+    /// The program has a RELAY, and may bound the faults of R by a weight of 1.
+    | Extended
+    /// It has a RELAY, or a PUBLISH whose only verifier is its only auditor, and the deployment relies on parties.
+    | Relying
+
+/// Compares one random deployment of one random program; whether all is proved.
+let private compare (variety: Variety) (seed: int) =
+    let extended = variety <> Ordinary
     let r = Random((if extended then 2_000_000 else 1_000_000) + seed)
     let plainRecords = 1 + r.Next(if extended then 1 else 3)
     let records = if extended then plainRecords + 1 else plainRecords
@@ -478,10 +512,22 @@ let private compare (extended: bool) (seed: int) =
         |> fun (f, l, s) -> f, List.concat l, List.concat s
 
     let sites =
-        if extended then
-            site r plainRecords :: relayed r $"Rec{plainRecords}"
-        else
-            [ for _ in 0 .. 1 + r.Next 3 -> site r plainRecords ]
+        match variety with
+        | Ordinary -> [ for _ in 0 .. 1 + r.Next 3 -> site r plainRecords ]
+        | Extended -> site r plainRecords :: relayed r $"Rec{plainRecords}"
+        | Relying ->
+            let paired =
+                { site r plainRecords with
+                    Verifiers = local "x"
+                    Auditors = local "x"
+                    Cited = []
+                }
+
+            if chance r 50 then
+                [ paired ]
+            else
+                relayed r $"Rec{plainRecords}"
+                |> List.map (fun s -> if s.Cited.IsEmpty then { s with Verifiers = s' } else s)
 
     let bound = isAlone || weight.IsSome || chance r 80
 
@@ -582,7 +628,12 @@ let private compare (extended: bool) (seed: int) =
     agrees
         $"program {seed}"
         (text records declarations faults sites)
-        (randomDeployment r names)
+        ((if variety = Relying then
+              relyingDeployment
+          else
+              randomDeployment)
+            r
+            names)
         clusters
         (fun cluster -> sites |> List.map (seen people witness sites cluster))
 
@@ -595,12 +646,18 @@ let tests =
                 test $"the solver agrees with enumeration on random programs, block {block}" {
                     Tier.longUnless (block = 0)
 
-                    compareAll block (compare false)
+                    compareAll block (compare Ordinary)
                 }
 
             test "the solver agrees with enumeration on relays and weights" {
                 Tier.longOnly ()
 
-                compareAll 0 (compare true)
+                compareAll 0 (compare Extended)
+            }
+
+            test "the solver agrees with enumeration on routes from parties" {
+                Tier.longOnly ()
+
+                compareAll 0 (compare Relying)
             }
         ]

@@ -17,27 +17,31 @@ let private atIntake (ask: Context -> Sites.Site -> Obligation list) (ctx: Conte
     Sites.atIntake >> ask ctx
 
 /// By AUTHENTIC, an honest node accepts only what an honest issuer has published. A Byzantine one can send all that INTAKE admits.
+let private isWidened (ctx: Context) (site: Sites.Site) : bool =
+    site.AtIntake.IsSome
+    && lyingRoles ctx
+       |> List.exists (fun role -> root ctx.Program role = root ctx.Program site.Role)
+
 let private asIssued
     (ask: Context -> Sites.Site -> Obligation list)
     (ctx: Context)
     (site: Sites.Site)
     : Obligation list =
-    let mayLie =
-        lyingRoles ctx
-        |> List.exists (fun role -> root ctx.Program role = root ctx.Program site.Role)
+    ask ctx (if isWidened ctx site then Sites.atIntake site else site)
 
-    ask ctx (if mayLie then Sites.atIntake site else site)
+let private awaited (ctx: Context) (site: Sites.Site) : Obligation list =
+    asIssued (fun ctx issued -> Awaited.obligations ctx issued (isWidened ctx site)) ctx site
 
 /// What asks which codes of a site, in the order in which they are told.
 let questions: (Code list * (Context -> Sites.Site -> Obligation list)) list =
     [
         [ Code.Cover ], Cover.cover
-        [ Code.Cover ], Members.cover
+        [ Code.Cover ], asIssued Members.cover
         [ Code.Bind ], atIntake Bind.bind
         [ Code.Keys ], atIntake Keys.keys
         [ Code.Verify ], Verify.verify
         [ Code.Verify ], Dissemination.verify
-        [ Code.Verify; Code.Authentic ], Members.believed
+        [ Code.Verify; Code.Authentic ], atIntake Members.believed
         [ Code.Authentic ], atIntake Authenticity.authentic
         [ Code.AuditSound ], atIntake Authenticity.auditSound
         [ Code.AuditTransfer ], asIssued Transfer.auditTransfer
@@ -50,11 +54,12 @@ let questions: (Code list * (Context -> Sites.Site -> Obligation list)) list =
         [ Code.Merge ], atIntake Merge.merge
         [ Code.Trust ], atIntake Reliance.trust
         [ Code.Trust; Code.Live; Code.Cover ], Nested.nested
-        [ Code.Live ], Reliance.live
+        [ Code.Live ], asIssued Reliance.live
         [ Code.Live ], Dissemination.live
         [ Code.Trust; Code.Bind; Code.Keys ], atIntake Bystanders.obligations
         [ Code.Trust; Code.Authentic; Code.Bind; Code.Keys ], atIntake Echoes.obligations
-        [ Code.AuditTransfer; Code.Cover ], asIssued Holders.obligations
+        [ Code.AuditTransfer ], asIssued Holders.obligations
+        [ Code.Cover; Code.Verify; Code.Trust; Code.Live ], awaited
         [ Code.Handshake ], asIssued Handshake.handshake
     ]
 

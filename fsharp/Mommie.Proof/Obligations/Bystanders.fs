@@ -1,5 +1,5 @@
 /// Evidence made for a bystander: a verifier that a forged statement names, although no PUBLISH does. INTAKE tests only the
-/// receiver itself, so an auditor without a [Non-repudiation] line accepts the issuer's line to any named verifier.
+/// receiver and the auditors, so an auditor without a [Non-repudiation] line accepts the issuer's line to any other verifier.
 /// AUDIT-SOUND for these lines is in Authenticity, and AUDIT-TRANSFER in Holders.
 module internal Mommie.Proof.Bystanders
 

@@ -256,36 +256,6 @@ let private isRelied (ctx: Context) (site: Site) (e: Evidence) : Formula =
 
         neg (ForAll([ "p", Principal ], neg (conj [ isVerifier ctx site "p"; disj lines ])))
 
-/// An auditor waits for the attestations of every other auditor's line, whether or not it cites the statement.
-let private cover (ctx: Context) (site: Site) (e: Evidence) (party: Term) : Obligation =
-    let explain (scene: Scene) : Attack =
-        let held, attester = nameOf scene holder, nameOf scene party
-
-        {
-            Steps =
-                notes
-                    [
-                        $"The evidence of {statement ctx site scene} for {nameOf scene auditor} is the attestation of {attester} (line `{e.Line.Text}`)."
-                        $"{held} is an auditor too, and accepts the statement only with the evidence for every auditor."
-                        $"No line under [Authentication] matches {attester} -> {held}, so {held} is never convinced."
-                    ]
-            Mend = Some $"Add a line with HMAC-SHA256 from {attester} to {held} under [Authentication]."
-        }
-
-    let parts =
-        [
-            partyPart e.Use
-            under applies (conj [ e.Foreign; isRelied ctx site e ])
-            negated (neg (Bystanders.hears ctx party holder))
-        ]
-
-    let claim =
-        $"{e.Use.Text} has lines under [Authentication] to all auditors of {site.Record}"
-
-    { obligation ctx site e Code.Cover claim parts with
-        Explain = explain
-    }
-
 let private unsupported (ctx: Context) (site: Site) (e: Evidence) (parts: Part) (condition: Formula) : Obligation =
     let parts =
         [ parts; under applies (conj [ cites ctx site; condition ]); negated True ]
@@ -310,8 +280,6 @@ let private byParty (ctx: Context) (site: Site) (e: Evidence) (party: Term) : Ob
 
     [
         if e.Foreign <> False then
-            cover ctx site e party
-
             for showing in Transfer.byParty ctx site e.Line e.Use party auditor holder condition do
                 Transfer.transferOne
                     ctx
@@ -326,7 +294,7 @@ let private byParty (ctx: Context) (site: Site) (e: Evidence) (party: Term) : Ob
             unsupported ctx site e (partyPart e.Use) (conj [ isHeld; neg isRelied ])
     ]
 
-/// AUDIT-TRANSFER from auditors, and COVER for the attestations that they wait for, if some NODE cites the record type.
+/// AUDIT-TRANSFER from auditors, if some NODE cites the record type.
 let obligations (ctx: Context) (site: Site) : Obligation list =
     if isEmpty site.Auditors || (Sites.citing ctx.Program site.Record).IsEmpty then
         []

@@ -13,7 +13,7 @@ open Mommie.Proof.Ways
 open Mommie.Proof.Bind
 open Mommie.Proof.Keys
 
-/// The passages of a site that stand on the lines of parties: with the passage, whom the site's own line is to convince.
+/// The passages of a site that stand on the lines of parties: with the passage, the principals that it mentions.
 let private passed (ctx: Context) (site: Site) =
     [
         for line, u, convinced, matches in owing ctx site do
@@ -26,14 +26,14 @@ let private passed (ctx: Context) (site: Site) =
             for receiver in List.distinct [ "n"; convinced ] do
                 for h in unfold ctx (outermost ctx receiver line u matches) do
                     if h.Depth > 0 then
-                        convinced, h
+                        receivers ctx site convinced, h
     ]
 
 let private one
     ctx
     (site: Site)
     code
-    convinced
+    (ends: Part)
     (h: Hop)
     stopping
     about
@@ -59,7 +59,7 @@ let private one
                 ([
                     sitePart ctx site
                     issuersFor ctx site code
-                    receivers ctx site convinced
+                    ends
                     h.Parts
                     under applies h.Matches
                     under (lineGuard h.Line) True
@@ -81,12 +81,12 @@ let private who' (ctx: Context) (site: Site) (p: Term) =
     else
         plain p
 
-let private trust ctx site (convinced, h: Hop, y: Term) =
+let private trust ctx site (ends, h: Hop, y: Term) =
     one
         ctx
         site
         Code.Trust
-        convinced
+        ends
         h
         false
         ""
@@ -124,12 +124,12 @@ let private trust ctx site (convinced, h: Hop, y: Term) =
                 Mend = Some "Name a principal that [Principals] declares TRUSTED, or use RSA: it trusts nobody."
             })
 
-let private live ctx site (convinced, h: Hop, y: Term) =
+let private live ctx site (ends, h: Hop, y: Term) =
     one
         ctx
         site
         Code.Live
-        convinced
+        ends
         h
         true
         ""
@@ -162,7 +162,7 @@ let private live ctx site (convinced, h: Hop, y: Term) =
                     )
             })
 
-let private cover ctx site (convinced, h: Hop, y: Term) =
+let private cover ctx site (ends, h: Hop, y: Term) =
     let toParty = flag "covered.1"
     let fromParty = flag "covered.2"
 
@@ -175,7 +175,7 @@ let private cover ctx site (convinced, h: Hop, y: Term) =
         ctx
         site
         Code.Cover
-        convinced
+        ends
         h
         false
         ""
@@ -234,12 +234,12 @@ let private cover ctx site (convinced, h: Hop, y: Term) =
                 Mend = Some("Add `" + from + " -> " + to' + " : HMAC-SHA256;` under [Authentication].")
             })
 
-let private circle ctx site (convinced, h: Hop, z: Term) =
+let private circle ctx site (ends, h: Hop, z: Term) =
     one
         ctx
         site
         Code.Trust
-        convinced
+        ends
         h
         false
         " in a circle"
@@ -285,17 +285,21 @@ let private circle ctx site (convinced, h: Hop, z: Term) =
                     )
             })
 
+/// The obligations of a hop that relies on a party. `ends` declares the principals that it mentions.
+let internal ofHop (ctx: Context) (site: Site) (ends: Part) (h: Hop) : Obligation list =
+    match h.Rests with
+    | OnParty y ->
+        [
+            cover ctx site (ends, h, y)
+            trust ctx site (ends, h, y)
+            live ctx site (ends, h, y)
+        ]
+    | InCircle z -> [ circle ctx site (ends, h, z) ]
+    | OnItself
+    | OnUnknown _ -> []
+
 /// What is asked of parties on which the lines of other parties rely.
 let nested (ctx: Context) (site: Site) : Obligation list =
-    [
-        for convinced, h in passed ctx site do
-            match h.Rests with
-            | OnParty y ->
-                cover ctx site (convinced, h, y)
-                trust ctx site (convinced, h, y)
-                live ctx site (convinced, h, y)
-            | InCircle z -> circle ctx site (convinced, h, z)
-            | OnItself
-            | OnUnknown _ -> ()
-    ]
+    passed ctx site
+    |> List.collect (fun (ends, h) -> ofHop ctx site ends h)
     |> List.distinctBy _.Id

@@ -90,6 +90,54 @@ let private holders: Test list =
             [ "COVER" ]
     ]
 
+/// A server gives each client a receipt of which that client is the only verifier and auditor.
+let private receipts (faults: string) : string =
+    $"""PROGRAM Receipts
+ROLE Server R;
+ROLE Client C;
+FAULTS {{ {faults} }}
+RECORD Receipt {{ }}
+NODE Server IN R {{ INPUT pay(Client c); TRANSITION Pay ON pay(c) @@{{ PUBLISH [ME, c, c] Receipt(); @@}} }}
+"""
+
+let private awaited: Test list =
+    let mac = "HMAC-SHA256"
+
+    // The evidence for underwriters is z's attestation, and `toBrokers` is its route to the other auditors.
+    let foreign (name: string) (faults: string) (toBrokers: string) (codes: string list) : Test =
+        expects
+            $"another auditor's attestation: {name}"
+            (invoicing faults "Bank IN B")
+            $"MECHANISM LOCKED {{ KEY k(issuer, verifier) HELD BY issuer; TOKEN MADE WITH k CHECKED WITH k COVERS (ALL); }}
+              [Principals] z : TRUSTED; y : TRUSTED; u1 : Underwriter;
+              [Authentication] S, B -> * : {mac}; z -> B, U : {mac}; {toBrokers}
+              [Non-repudiation] S -> K : RSA; S -> U : TTP(z);"
+            codes
+
+    // Only c1 relies on z as a verifier, and `toOthers` is z's route to the other clients.
+    let paired (name: string) (faults: string) (toOthers: string) (codes: string list) : Test =
+        expects
+            $"another verifier's attestation: {name}"
+            (receipts faults)
+            $"[Principals] z : TRUSTED; y : TRUSTED; c1 : Client;
+              [Authentication] R -> c1 : TTP(z); R -> C : ED25519; R -> z : {mac}; z -> c1 : {mac}; {toOthers}"
+            codes
+
+    [
+        foreign "a whole chain" "" $"z -> K : TTP(y); z -> y : {mac}; y -> K : {mac};" []
+        foreign "no line to the second party" "" $"z -> K : TTP(y); y -> K : {mac};" [ "COVER" ]
+        foreign "no line from the second party" "" $"z -> K : TTP(y); z -> y : {mac};" [ "COVER" ]
+        foreign "a cycle" "" "z -> K : TTP(z);" [ "TRUST" ]
+        foreign "the second party may crash" "U CRASH;" $"z -> K : TTP(u1); u1 -> K : {mac};" [ "LIVE" ]
+        foreign "a token that the auditor cannot check" "" "z -> K : LOCKED;" [ "VERIFY" ]
+
+        paired "an honest issuer needs no route" "" "" []
+        paired "a Byzantine issuer needs one" "R BYZANTINE;" "" [ "COVER" ]
+        paired "a line to every auditor" "R BYZANTINE;" $"z -> C : {mac};" []
+        paired "a broken chain" "R BYZANTINE;" "z -> C : TTP(y);" [ "COVER" ]
+        paired "a cycle" "R BYZANTINE;" "z -> C : TTP(z);" [ "TRUST" ]
+    ]
+
 /// A voter publishes its vote to these verifiers, and later cites it.
 let private voting (verifiers: string) : string =
     $"""PROGRAM Voting
@@ -167,6 +215,7 @@ let tests: Test =
         "evidence"
         [
             testList "holders" holders
+            testList "awaited" awaited
             testList "self-verified" selfVerified
             testList "subsets" subsets
         ]

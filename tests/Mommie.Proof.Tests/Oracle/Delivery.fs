@@ -6,6 +6,10 @@ open Mommie.Proof.Deployment
 open Mommie.Proof.Tests.Oracle.Keys
 open Mommie.Proof.Tests.Oracle.Ways
 
+/// Stands for TRUST where a cycle refutes it. A cycle convinces nobody, so it matters only for slots that are really sent.
+[<Literal>]
+let Cycle = "a cycle"
+
 /// Whether one token of a use fits two payloads.
 let bindFails (w: World) (u: Use) =
     match u.Mechanism.Evidence with
@@ -87,7 +91,7 @@ let private ofParty (w: World) (z: End) use' i n t (auditor: string option) hone
                     | OnItself ->
                         if bindFails w h.Use then
                             "BIND"
-                    | InCircle -> "TRUST"
+                    | InCircle -> Cycle
                     | OnParty y ->
                         yield! trusted y
 

@@ -31,6 +31,10 @@ let private codes (w: World) : Set<string> =
         Delivery.judge admitted
         |> List.filter (fun code -> code = "BIND" || code = "TRUST")
 
+    let undelivered =
+        Delivery.judge w
+        |> List.map (fun code -> if code = Delivery.Cycle then "TRUST" else code)
+
     let trusted =
         liars
         |> List.collect (fun liars ->
@@ -40,7 +44,8 @@ let private codes (w: World) : Set<string> =
 
     Set.ofList (
         trusted
-        @ Delivery.judge w
+        @ undelivered
+        @ Waiting.judge issued
         @ Stages.judge w
         @ Counting.judge admitted
         @ unsound

@@ -65,9 +65,6 @@ let private judgeLine
 
             match partyOf w u, u.Mechanism.Evidence with
             | Some z, _ when isForeign ->
-                if z.Name <> h && (w.Authentication z.Name h s.Record).IsNone then
-                    "COVER"
-
                 if
                     isAsked
                     && not (liars.Contains a)
@@ -88,18 +85,19 @@ let private judgeLine
                     "AUDIT-TRANSFER"
     ]
 
-/// The refuted codes among AUDIT-TRANSFER and COVER.
-let judge (w: World) (tokens: Tokens) (liars: Set<string>) : string list =
-    let isCited (record: string) : bool =
-        w.Sites
-        |> List.exists (fun x ->
-            x.CitedRecord = record
-            && w.OfRole x.Role
-               |> List.collect x.Slots
-               |> List.exists (fun slots -> not slots.Cited.IsEmpty))
+/// Whether some PUBLISH cites a record type.
+let isCited (w: World) (record: string) : bool =
+    w.Sites
+    |> List.exists (fun x ->
+        x.CitedRecord = record
+        && w.OfRole x.Role
+           |> List.collect x.Slots
+           |> List.exists (fun slots -> not slots.Cited.IsEmpty))
 
+/// AUDIT-TRANSFER, if it is refuted.
+let judge (w: World) (tokens: Tokens) (liars: Set<string>) : string list =
     [
-        for s in w.Sites |> List.filter (_.Record >> isCited) do
+        for s in w.Sites |> List.filter (_.Record >> isCited w) do
             for i in w.Believed s do
                 for slots in s.Slots i do
                     let auditors = List.except [ i; Outsider ] slots.Auditors
