@@ -332,6 +332,10 @@ and private execute (at: Position) (statement: Statement) : Position =
         at
     // Whether a later trigger needs what it retires is a claim of its own, which only `verify` checks.
     | Retire pattern ->
+        // It tests each statement on its own, so there is no issuer set, and running it is an evaluation error.
+        if Mommie.Core.Semantics.IssuerSets.isUsedIn pattern then
+            require env pattern.Span "the RETIRE's pattern uses its issuer set" no
+
         evaluatePattern env pattern
         at
     | Annotation(GhostCode code) ->

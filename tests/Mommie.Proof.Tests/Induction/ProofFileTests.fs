@@ -175,6 +175,22 @@ let private obligationTests: Test list =
                 "refuted"
         }
 
+        for value, expected in [ "P", [ NoErrorsName ]; "q", [] ] do
+            test $"a RETIRE is an error only if its pattern uses its issuer set: group == {value}" {
+                let program =
+                    Support.program
+                        $$$"""PROGRAM Groups
+                        ROLE Peer P;
+                        RECORD Join { SET<Peer> group; }
+                        NODE Peer IN P {
+                          INPUT drop();
+                          TRANSITION Drop ON drop() @@{ RETIRE [q IN P >= 1, _, NOONE] Join {{ group == {{{value}}}; }}; @@}
+                        }"""
+
+                let result = Attempts.check Attempts.plain program [ NoErrorsName ]
+                Expect.equal (Attempts.provedIn result) expected "proved"
+            }
+
         test "formatting a proof file is idempotent" {
             for path in Directory.GetFiles(directory, "*.proof") do
                 let format (text: string) : string =
