@@ -1,8 +1,9 @@
 /// COVER, VERIFY, TRUST and LIVE for the route of an attestation to an auditor that waits for it.
 ///
 /// The other obligations follow the routes to a PUBLISH's verifiers, and to the auditor whose evidence the attestation is.
-/// That leaves two. An auditor accepts a citation only with the evidence for every other auditor. And a Byzantine issuer can
-/// pair an auditor with any verifier that INTAKE admits, whose party then owes that auditor its attestation.
+/// That leaves two. An auditor accepts a statement only with the evidence for every other auditor, whether it gets it as a
+/// citation or in order to attest it. And a Byzantine issuer can pair an auditor with any verifier that INTAKE admits, whose
+/// party then owes that auditor its attestation.
 module internal Mommie.Proof.Awaited
 
 open Mommie.Proof.Smt
@@ -20,6 +21,9 @@ let private waiter: Term = "a"
 /// The auditor whose evidence the attestation is.
 let private owner: Term = "o"
 
+/// A principal whose line makes the waiter an attesting party.
+let private reliant: Term = "reliant"
+
 /// An evidence line's mechanism that relies on a party.
 type private Wait =
     {
@@ -36,6 +40,7 @@ let private ends (ctx: Context) (site: Site) : Part =
             verifierPart ctx site verifier
             auditorPart ctx site waiter
             auditorPart ctx site owner
+            constant reliant Principal
         ]
 
 /// That a line is not the waiter's own evidence, and that the waiter does not get it as a verifier either.
@@ -57,8 +62,37 @@ let private isForeign (ctx: Context) (site: Site) (isWidened: bool) (line: Line)
                 neg (Same(waiter, verifier))
             ]
 
+/// That the waiter may have to attest the statement. Any line from the issuer under [Authentication] counts, since its
+/// receiver may be a further party.
+let private attests (ctx: Context) (site: Site) : Formula =
+    let isParty (u: Use) : Formula =
+        match u.Mechanism.Evidence with
+        | Mechanisms.Attested parameter
+        | Mechanisms.AttestedBySet(parameter, _) ->
+            match u.Arguments.TryFind parameter with
+            | Some(Party who) -> selected [ who ] waiter
+            | _ -> False
+        | Mechanisms.OnChannel
+        | Mechanisms.Token _ -> False
+
+    let inSection (lines: (Line * Use list) list) (isReceiver: Formula) : Formula list =
+        [
+            for line, uses in List.filter (fst >> concerns ctx site) lines do
+                let isUsed = isFirst (List.map fst lines) line claimed.Issuer reliant claimed.Type
+                conj [ disj (List.map isParty uses); isReceiver; isUsed ]
+        ]
+
+    inSection (authLines ctx) (neg (Same(reliant, claimed.Issuer)))
+    @ inSection ctx.Deployment.NonRepudiation (isAuditor ctx site reliant)
+    |> disj
+
 let private waits (ctx: Context) (site: Site) (isWidened: bool) : Wait list =
-    let isCited = not (citing ctx.Program site.Record).IsEmpty
+    // The issuer sends an attesting auditor the statement itself, and the rest of its batch waits with it.
+    let receives =
+        if (citing ctx.Program site.Record).IsEmpty then
+            attests ctx site
+        else
+            True
 
     [
         for line, uses, isUsed in Authenticity.evidenceLines ctx site claimed.Issuer owner verifier claimed.Type do
@@ -75,8 +109,8 @@ let private waits (ctx: Context) (site: Site) (isWidened: bool) : Wait list =
                     if isWidened then
                         wait false (Same(waiter, owner))
 
-                    if isCited then
-                        wait true (isForeign ctx site isWidened line)
+                    if receives <> False then
+                        wait true (conj [ receives; isForeign ctx site isWidened line ])
                 // AUDIT-TRANSFER is undecided for what is unknown.
                 | OnItself
                 | InCircle _

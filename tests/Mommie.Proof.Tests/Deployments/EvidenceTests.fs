@@ -131,6 +131,29 @@ let private awaited: Test list =
         foreign "the second party may crash" "U CRASH;" $"z -> K : TTP(u1); u1 -> K : {mac};" [ "LIVE" ]
         foreign "a token that the auditor cannot check" "" "z -> K : LOCKED;" [ "VERIFY" ]
 
+        for attester in [ "TTP(k1)"; "MATRIX(K, 0)" ] do
+            for route, codes in [ "", [ "COVER" ]; $"z -> K : {mac};", [] ] do
+                expects
+                    $"an auditor that attests by {attester} waits although nothing is cited: {codes}"
+                    ((invoicing "" "Bank IN B")
+                        .Replace(" CITING [_, _, U] Invoice", "")
+                        .Replace("FAULTS", "ASSUME COUNT(K) == 1; FAULTS"))
+                    $"[Principals] z : TRUSTED; k1 : Broker;
+                      [Authentication] S, B, K -> * : {mac}; z -> B, U : {mac}; {route}
+                      [Non-repudiation] S -> K : {attester}; S -> U : TTP(z);"
+                    codes
+
+        test "a set on the route to another auditor is undecided" {
+            let r =
+                verify
+                    (invoicing "" "Bank IN B")
+                    $"[Principals] z : TRUSTED;
+                      [Authentication] z -> K : MATRIX(U, 0); * -> * : {mac};
+                      [Non-repudiation] S -> K : RSA; S -> U : TTP(z);"
+
+            Expect.equal r.Verdict DeploymentVerdict.Undecided (describe r)
+        }
+
         paired "an honest issuer needs no route" "" "" []
         paired "a Byzantine issuer needs one" "R BYZANTINE;" "" [ "COVER" ]
         paired "a line to every auditor" "R BYZANTINE;" $"z -> C : {mac};" []

@@ -40,6 +40,19 @@ let private obstacles (w: World) (record: string) (isForeign: bool) (z: End) (h:
     else
         between (Option.toList z.Party) z (one h)
 
+/// Whether a line from the issuer `i` makes `h` an attesting party.
+let private attests (w: World) (record: string) (i: string) (auditors: string list) (h: string) : bool =
+    let isParty (z: End) : bool =
+        match z.Party with
+        | Some(OfRole role) -> w.RoleOf h = Some role
+        | _ -> z.Name = h
+
+    List.choose (fun n -> w.Authentication i n record) (w.Others i w.Names)
+    @ List.choose (fun a -> w.Evidence i a record) auditors
+    |> List.collect snd
+    |> List.choose (partyOf w)
+    |> List.exists isParty
+
 /// The refuted codes, in a world whose slots are those that issuers can send.
 let judge (w: World) : string list =
     [
@@ -57,7 +70,7 @@ let judge (w: World) : string list =
                             Option.map fst evidence <> Option.map fst (w.Evidence i h s.Record)
                             && (evidence.IsSome || h <> n)
 
-                        if h = a || (isCited && isForeign) then
+                        if h = a || (isForeign && (isCited || attests w s.Record i auditors h)) then
                             for _, uses in evidence |> Option.orElse (w.Authentication i n s.Record) |> Option.toList do
                                 for z in List.choose (partyOf w) uses do
                                     yield! obstacles w s.Record isForeign z h
