@@ -347,6 +347,13 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
     // The evidence may be this node's own attestation, so it must attest before it can be convinced.
     private string? AttestAndAudit(in StatementText text, in TokenList list, bool byChannel)
     {
+        // Under ANYONE, issuers create evidence only for the members of roles. A trusted party runs no program, so it needs
+        // none. It still accepts evidence in place of its own token, because its log may hold such a message.
+        if (text.IsForAnyone && !parts.Lines.Programs.Contains(parts.Me))
+        {
+            return Witness(text, list, byChannel) is null ? null : Audit(text, list, text.Issuer);
+        }
+
         Accept(text, list, byChannel);
         return Audit(text, list, text.Issuer);
     }

@@ -4,8 +4,8 @@ using Mommie.Runtime.Nodes;
 namespace Mommie.Simulation;
 
 /// <summary>
-/// Lets a Byzantine node name verifiers and auditors that no PUBLISH would. INTAKE tests only the receiver itself, so such a
-/// statement brings in the lines of whomever it names.
+/// Lets a Byzantine node name verifiers and auditors that no PUBLISH would. INTAKE does not test the other verifiers, so such
+/// a statement brings in the lines of whomever it names.
 /// </summary>
 internal sealed class WideningHost(INodeHost host, IReadOnlyList<Principal> everybody, Dice random) : INodeHost
 {

@@ -119,6 +119,31 @@ public sealed class AttestationTests
     }
 
     [Fact]
+    public void A_trusted_party_needs_no_evidence_for_a_statement_that_anyone_may_audit()
+    {
+        var deployment = Of(
+                [By("c", "r1", "d", 0), Codes],
+                [Line("c", "r1 r2 r3", "ED25519"), Line("c", "d", "ECDSA-P256")]
+            )
+            .With(WithTrustedOnlooker);
+        var request = Said("c", "r1", Auditors.Anyone);
+
+        Assert.Null(deployment["d"].Open(deployment.Sealed(request, "d"), null, new List<OpenedStatement>()));
+        Tell(deployment, Assert.Single(deployment["d"].Attestations!.TakeOwed()), "r1");
+        Assert.Null(deployment.Open("r1", deployment.Sealed(request, "r1")).Refusal);
+
+        static Plan WithTrustedOnlooker(Plan plan)
+        {
+            var changed = plan with
+            {
+                Principals = [.. plan.Principals.Select(p => p.Name == "d" ? p with { Role = null } : p)],
+                Roles = [.. plan.Roles.Where(role => role.Name != "Onlooker")],
+            };
+            return changed with { DeploymentHash = PlanText.HashOf(changed) };
+        }
+    }
+
+    [Fact]
     public void A_cycle_of_lines_does_not_make_a_set_attest_without_end()
     {
         var deployment = Of([By(Everybody, "d", "r1 r2 r3", 0), Codes]);

@@ -17,6 +17,15 @@ public sealed class DeploymentRegressionTests
             "[Authentication] * <-> * : ED25519; [Non-repudiation] A, B -> * : TTP(z);",
             "proved"
         ),
+        ["no issuer uses the evidence line of a trusted party"] = new(
+            "",
+            "PUBLISH [ME, B, ANYONE] X(1);",
+            """
+            [Authentication] A -> B : TTP(z); * <-> * : HMAC-SHA256;
+            [Non-repudiation] A -> A, B : ED25519; A -> * : ECDSA-P256;
+            """,
+            "proved"
+        ),
         ["an attesting set audits what it does not verify"] = new(
             Byzantine,
             "PUBLISH [ME, B, A] X(1);",
