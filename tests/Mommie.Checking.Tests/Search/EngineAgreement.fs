@@ -44,7 +44,21 @@ let agreesWith what reductions (space: Reference.Space) (program: Program) (mode
         space.Fault
         $"{what}: the length of a run to the first fault"
 
-    for c in r.Coverage do
+    // *sinks* leaves these out of the search for invariants, so the checker reports their firings for the PROPERTYs.
+    let sinks, searched =
+        let leftOut = (Plans.safety reductions program model).LeftOut.Transitions
+
+        r.Coverage
+        |> List.partition (fun c -> List.contains (c.Role, c.Transition) leftOut)
+
+    if not sinks.IsEmpty then
+        let whole = Reference.explore (reductions.Remove Plan.Sinks) 100_000 program model
+
+        for c in sinks do
+            let fires = whole |> Option.map _.Fired.ContainsKey(c.Role, c.Transition)
+            Expect.equal (Some(c.Fired > 0L)) fires $"{what}: whether {c.Transition} fires"
+
+    for c in searched do
         Expect.equal
             c.Fired
             (space.Fired |> Map.tryFind (c.Role, c.Transition) |> Option.defaultValue 0L)
