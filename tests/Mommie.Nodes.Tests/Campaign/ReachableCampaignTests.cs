@@ -7,6 +7,11 @@ namespace Mommie.Nodes.Tests.Campaign;
 /// <summary>The REACHABLEs of random programs, with and without reductions.</summary>
 public sealed class ReachableCampaignTests
 {
+    private const string TimedOut = "timed out";
+
+    /// <summary>One state can have exponentially many successors, so a limit on states does not bound the time.</summary>
+    private static readonly TimeSpan TimePerProgram = TimeSpan.FromSeconds(20);
+
     [Fact]
     public void Reductions_keep_the_verdict_and_every_witness_replays()
     {
@@ -18,11 +23,13 @@ public sealed class ReachableCampaignTests
             .Where(p => p.Text.Contains("REACHABLE") && !p.Text.Contains("PROPERTY"));
         foreach (var (seed, text) in programs.Take(size))
         {
-            ReachReport?[] both = [Search(text, []), Search(text, Verifier.Reductions)];
+            using var deadline = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
+            deadline.CancelAfter(TimePerProgram);
+            ReachReport?[] both = [Search(text, [], deadline.Token), Search(text, Verifier.Reductions, deadline.Token)];
             if (both.Any(r => r?.Diagnostic.Message.Contains("does not replay") == true))
                 tally.Find($"seed {seed}: a witness does not replay");
             else if (both.Any(r => r is null or { Verdict: ReachVerdict.Undecided }))
-                tally.Count("violated or too large");
+                tally.Count(deadline.IsCancellationRequested ? TimedOut : "violated or too large");
             else if (both[0]!.Verdict != both[1]!.Verdict)
                 tally.Find($"seed {seed}: {both[0]!.Verdict} with reductions, {both[1]!.Verdict} without");
             else
@@ -31,9 +38,10 @@ public sealed class ReachableCampaignTests
 
         tally.Conclude();
         Assert.InRange(Math.Min(tally["Reached"], tally["Unreachable"]), size / 10, size);
+        Assert.InRange(tally[TimedOut], 0, 1 + size / 40);
     }
 
-    private static ReachReport? Search(string text, IReadOnlyList<string> off) =>
+    private static ReachReport? Search(string text, IReadOnlyList<string> off, CancellationToken cancel) =>
         Verifier
             .Verify(
                 new("T.mommie", text),
@@ -46,7 +54,7 @@ public sealed class ReachableCampaignTests
                     Advice = false,
                 },
                 new Progress<Api.Progress>(),
-                TestContext.Current.CancellationToken
+                cancel
             )
             .Models.SelectMany(m => m.Reachable)
             .FirstOrDefault();
