@@ -119,10 +119,10 @@ public sealed class SimulatedSystem
         where role.Name == principal.Role
         select (new Principal(principal.Name), role);
 
-    /// <summary>Everybody who is there: principals with a node, and trusted parties.</summary>
+    /// <summary>Everybody who is there: principals with a node, trusted parties, and whoever else attests.</summary>
     internal IEnumerable<Principal> Everybody =>
         Plan
-            .Principals.Where(p => p.Role is null || Program.Roles.Any(r => r.Name == p.Role))
+            .Principals.Where(p => p.Role is null || Program.Roles.Any(r => r.Name == p.Role) || Attests(p.Name))
             .Select(p => new Principal(p.Name));
 
     /// <summary>What is said in runs without failures: a liar knows the program.</summary>
@@ -206,6 +206,12 @@ public sealed class SimulatedSystem
             && RoleOf(s.Issuer) == RoleOf(statement.Issuer)
             && s.Verifiers.Any(v => RoleOf(v) == RoleOf(verifier))
         );
+
+    private bool Attests(string name) =>
+        Plan
+            .Authentication.Concat(Plan.NonRepudiation)
+            .SelectMany(line => line.Mechanisms)
+            .Any(use => use is { Keys: PlanKeys.Attested, Group: { } parties } && parties.Contains(name));
 
     private string? RoleOf(Principal principal) => Plan.Principals.FirstOrDefault(p => p.Name == principal.Name)?.Role;
 

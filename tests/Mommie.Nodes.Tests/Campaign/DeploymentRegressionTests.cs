@@ -26,6 +26,12 @@ public sealed class DeploymentRegressionTests
             """,
             "proved"
         ),
+        ["the role of a party has no NODE"] = new(
+            "ROLE Witness W; ASSUME COUNT(W) == 1;",
+            "PUBLISH [ME, B, NOONE] X(1);",
+            "w_1 : Witness; [Authentication] A -> B : TTP(w_1); * <-> * : HMAC-SHA256;",
+            "proved"
+        ),
         ["an attesting set audits what it does not verify"] = new(
             Byzantine,
             "PUBLISH [ME, B, A] X(1);",
@@ -138,7 +144,7 @@ public sealed class DeploymentRegressionTests
             ROLE Beta B;
             ASSUME {{example.Sizes}};
             RECORD X { Int n; }
-            {{example.Faults}}
+            {{example.Declarations}}
             NODE Alpha IN A { TRANSITION Send @@{ {{example.Body}} @@} }
             NODE Beta IN B { TRANSITION Hear WHEN [_, _, NOONE] X heard @@{ @@} }
             """,
@@ -148,7 +154,7 @@ public sealed class DeploymentRegressionTests
         );
 
     private sealed record Example(
-        string Faults,
+        string Declarations,
         string Body,
         string Deployment,
         string Verdict,
