@@ -58,6 +58,7 @@ internal sealed class Courier
         journal = new(
             me,
             others,
+            setup.Program.RecordTypes.Count,
             setup.Notary,
             limits,
             other => new BatchRules(setup.Plan, setup.Program.RecordTypes, me, other),

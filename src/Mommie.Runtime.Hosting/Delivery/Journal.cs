@@ -10,13 +10,15 @@ namespace Mommie.Runtime.Hosting.Delivery;
 
 /// <summary>
 /// What the node has published and not retired. What some verifier is owed stays, however long it is away; of the rest
-/// the newest stay, for verifiers that come back without their memory. For a verifier that may RESTART, all stay.
+/// the newest stay, for verifiers that come back without their memory. For a verifier that may RESTART, all stay
+/// except attestations: no program can retire those, and a receiver that lacks one asks for it again.
 /// </summary>
 internal sealed class Journal
 {
     private const int RememberedSets = 1024;
 
     private readonly Principal me;
+    private readonly int recordTypes;
     private readonly long keptLimit;
     private readonly Dictionary<Principal, Outbox> outboxes;
     private readonly Dictionary<WireStatement, Publication> live = [];
@@ -30,6 +32,7 @@ internal sealed class Journal
     public Journal(
         Principal me,
         IEnumerable<Principal> others,
+        int recordTypes,
         INotary notary,
         HostLimits limits,
         Func<Principal, BatchRules> batches,
@@ -39,6 +42,7 @@ internal sealed class Journal
     )
     {
         this.me = me;
+        this.recordTypes = recordTypes;
         keptLimit = limits.KeptBytes;
         outboxes = others.ToDictionary(p => p, p => new Outbox(p, notary, limits, batches(p), digests, stages, Settle));
         this.stages = stages;
@@ -130,7 +134,10 @@ internal sealed class Journal
             --publication.Owed > 0
             || !publication.IsLive
             || publication.IsRepetition
-            || Array.Exists(publication.Verifiers, static v => v.MayRestart)
+            || (
+                publication.Statement.RecordType < recordTypes
+                && Array.Exists(publication.Verifiers, static v => v.MayRestart)
+            )
         )
         {
             return;

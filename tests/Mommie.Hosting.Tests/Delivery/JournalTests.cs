@@ -57,6 +57,22 @@ public sealed class JournalTests : IAsyncDisposable
         Assert.Equal(Count, notary.Forgotten!.Count(s => s.Issuer == Absent));
     }
 
+    [Fact]
+    public void Attestations_do_not_accumulate_for_a_verifier_that_may_restart()
+    {
+        var journal = NewJournal();
+        var attestationType = new EchoProgram().RecordTypes.Count;
+        journal.Outboxes[Absent].MayRestart = true;
+        journal.Outboxes[Absent].GiveUp("is away", []);
+        for (var number = 1; number <= 100; number++)
+        {
+            var attestation = EchoProgram.Statement(Me, [Absent], attestationType, number);
+            journal.Publish(attestation, [], [], TimeSpan.Zero, isCounted: false);
+        }
+
+        Assert.InRange(journal.Statements.Count(), 1, 4);
+    }
+
     private static WireStatement Statement(int number) =>
         EchoProgram.Statement(Me, [Absent], EchoProgram.Request, number);
 
@@ -66,6 +82,7 @@ public sealed class JournalTests : IAsyncDisposable
         return new(
             Me,
             [Absent],
+            types.Count,
             notary,
             limits,
             other => new(cluster.Plan, types, Me, other),
