@@ -50,8 +50,12 @@ public sealed class NodeTests
         // The log of a node lets it go on, whoever it is called by.
         using var calling = new CancellationTokenSource();
         var socket = scratch.PathOf("calls");
-        var again = Start(calling.Token, [Program, .. Keys(scratch, "c1"), .. addresses, "--socket", socket]);
-        while (!File.Exists(socket) && !again.IsCompleted)
+        var ready = scratch.PathOf("ready");
+        var again = Start(
+            calling.Token,
+            [Program, .. Keys(scratch, "c1"), .. addresses, "--socket", socket, "--ready", ready]
+        );
+        while (!File.Exists(ready) && !again.IsCompleted)
             await Task.Delay(50, TestContext.Current.CancellationToken);
         using (var caller = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified))
         {
