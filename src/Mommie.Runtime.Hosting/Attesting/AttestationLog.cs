@@ -49,6 +49,7 @@ internal sealed class AttestationLog(NodeSetup setup, Attestations attestations,
     /// <inheritdoc/>
     public void Recovered()
     {
+        attestations.Cache.ResumeEviction();
         if (!attestations.RecallsOnlyAccepted)
         {
             attestations.RecallsOnlyAccepted = true;
@@ -82,7 +83,7 @@ internal sealed class AttestationLog(NodeSetup setup, Attestations attestations,
     /// <inheritdoc/>
     public void Load(SnapshotReader reader)
     {
-        attestations.RecallsOnlyAccepted = true;
+        BeginAcceptedMessages();
         reader.Each(() =>
             attestations.Cache.RestoreTicket(
                 reader.Below(setup.Plan.Principals.Count),
@@ -92,12 +93,20 @@ internal sealed class AttestationLog(NodeSetup setup, Attestations attestations,
         );
     }
 
+    // A waiting message pins its tickets, but is logged only when it is accepted. Replay would evict them before it gets there,
+    // and the node would hold a statement that it can never cite. The length of the log bounds what is kept meanwhile.
+    private void BeginAcceptedMessages()
+    {
+        attestations.RecallsOnlyAccepted = true;
+        attestations.Cache.SuspendEviction();
+    }
+
     private bool TryReplay(ReadOnlySpan<byte> payload)
     {
         switch (payload)
         {
             case [(byte)Record.OnlyAccepted]:
-                attestations.RecallsOnlyAccepted = true;
+                BeginAcceptedMessages();
                 return true;
             case [(byte)Record.Attested, .. var text]:
                 return attestations.Recall(text);

@@ -25,6 +25,7 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
     private readonly HashSet<string> attested = [];
     private readonly Sha256 hash = new();
     private readonly RootCheck tokens = new(parts);
+    private readonly bool isTrustedParty = !parts.Lines.Programs.Contains(parts.Me);
 
     /// <summary>Reads and checks a message.</summary>
     /// <param name="message">The bytes.</param>
@@ -232,7 +233,7 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
             }
 
             // Who only attests a statement needs no evidence for what it cites.
-            if (opened[place].IsWitnessed)
+            if (opened[place].IsWitnessed || NeedsNoEvidence(cited))
             {
                 continue;
             }
@@ -347,9 +348,8 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
     // The evidence may be this node's own attestation, so it must attest before it can be convinced.
     private string? AttestAndAudit(in StatementText text, in TokenList list, bool byChannel)
     {
-        // Under ANYONE, issuers create evidence only for the members of roles. A trusted party runs no program, so it needs
-        // none. It still accepts evidence in place of its own token, because its log may hold such a message.
-        if (text.IsForAnyone && !parts.Lines.Programs.Contains(parts.Me))
+        // Evidence is still accepted in place of the node's own token, because its log may hold such a message.
+        if (NeedsNoEvidence(text))
         {
             return Witness(text, list, byChannel) is null ? null : Audit(text, list, text.Issuer);
         }
@@ -357,6 +357,10 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
         Accept(text, list, byChannel);
         return Audit(text, list, text.Issuer);
     }
+
+    // Under ANYONE, tokens and attestations are created only for the members of roles. A trusted party runs no program, so it
+    // has no use for them.
+    private bool NeedsNoEvidence(in StatementText text) => text.IsForAnyone && isTrustedParty;
 
     // By the line from the issuer alone.
     private string? Accept(in StatementText text, in TokenList list, bool byChannel, bool attestsAgain = false)

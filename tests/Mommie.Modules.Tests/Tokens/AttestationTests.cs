@@ -1,6 +1,7 @@
 using Mommie.Runtime;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Modules.Tokens;
+using Mommie.Runtime.Modules.Tokens.Attesting;
 using Mommie.Runtime.Nodes;
 using Xunit;
 using static Mommie.Modules.Tests.Tokens.Deployments;
@@ -131,16 +132,47 @@ public sealed class AttestationTests
         Assert.Null(deployment["d"].Open(deployment.Sealed(request, "d"), null, new List<OpenedStatement>()));
         Tell(deployment, Assert.Single(deployment["d"].Attestations!.TakeOwed()), "r1");
         Assert.Null(deployment.Open("r1", deployment.Sealed(request, "r1")).Refusal);
+    }
 
-        static Plan WithTrustedOnlooker(Plan plan)
-        {
-            var changed = plan with
-            {
-                Principals = [.. plan.Principals.Select(p => p.Name == "d" ? p with { Role = null } : p)],
-                Roles = [.. plan.Roles.Where(role => role.Name != "Onlooker")],
-            };
-            return changed with { DeploymentHash = PlanText.HashOf(changed) };
-        }
+    [Fact]
+    public void Nor_does_it_wait_for_the_attestation_of_such_a_citation()
+    {
+        var deployment = Of([Codes], [By("c", Everybody, "r3", 0)]).With(WithTrustedOnlooker);
+        var licence = Said("c", "r1", Auditors.Anyone);
+        var order = Said("c", "r1 d", Auditors.NoOne, "an order");
+
+        Assert.Null(deployment.Open("d", deployment.Sealed(order, "d", licence)).Refusal);
+        Assert.NotNull(
+            deployment.Open("r2", deployment.Sealed(Said("c", "r2", Auditors.NoOne), "r2", licence)).Refusal
+        );
+    }
+
+    [Fact]
+    public void A_party_takes_nobody_s_word_for_what_it_has_attested_itself()
+    {
+        // The line from d to everybody also matches d as the receiver.
+        var deployment = Of([By("d", "c d", "r3", 0), Codes], [By("c", "r2", "d", 0)]);
+        var forged = Said("c", "r1", Set("r2"));
+        var invented = AttestationOf(deployment, forged, "d", "c d");
+        Tell(deployment, AttestationOf(deployment, invented, "r3", "d"), "d");
+
+        deployment["d"].Attestations!.Repeat(deployment["c"].TextOf(forged).ToArray(), new byte[TicketKey.TicketSize]);
+        Assert.Empty(deployment["d"].Attestations!.TakeOwed());
+    }
+
+    [Fact]
+    public void A_snapshot_has_the_tickets_that_a_later_message_may_rely_on()
+    {
+        var attestations = Of([Codes], [By("c", "r2", "d", 0)])["r1"].Attestations!;
+        var ticket = new byte[TicketKey.TicketSize];
+        attestations.Cache.AddTicket(4, "before its attestation", ticket);
+        attestations.Cache.Pin("of a waiting message");
+        attestations.Cache.RestoreTicket(4, "of a waiting message", ticket);
+
+        Assert.Equal(
+            ["before its attestation", "of a waiting message"],
+            attestations.Tickets.Select(t => t.Name).Order()
+        );
     }
 
     [Fact]
@@ -199,6 +231,16 @@ public sealed class AttestationTests
         }
 
         Assert.NotNull(Of([Codes]).Open("r1", message).Refusal);
+    }
+
+    private static Plan WithTrustedOnlooker(Plan plan)
+    {
+        var changed = plan with
+        {
+            Principals = [.. plan.Principals.Select(p => p.Name == "d" ? p with { Role = null } : p)],
+            Roles = [.. plan.Roles.Where(role => role.Name != "Onlooker")],
+        };
+        return changed with { DeploymentHash = PlanText.HashOf(changed) };
     }
 
     private static WireStatement AttestationOf(

@@ -47,6 +47,24 @@ public sealed class AttestedCitationTests
     }
 
     [Fact]
+    public void The_tickets_of_a_message_that_had_to_wait_survive_a_crash()
+    {
+        using var court = new Court(
+            "[Authentication] A -> K : TTP(y); * <-> * : HMAC-SHA256; [Non-repudiation] A -> * : TTP(z);"
+        );
+        court.Stop("y");
+        court.Call("a", "write 20");
+        court.Start("y");
+        court.Peers.Run(60_000);
+        Assert.Equal(20, court.Drafts("k").Length);
+
+        court.Stop("a");
+        Restart(court, isOrderly: false, "k");
+        court.Call("k", "file 1 20", 60_000);
+        Assert.Equal(20, court.Drafts("j1").Length);
+    }
+
+    [Fact]
     public void A_party_that_cites_attests_again_after_two_snapshots()
     {
         using var court = new Court(Macs + "[Non-repudiation] A -> * : TTP(k);");

@@ -10,16 +10,18 @@ internal sealed class AttestationCache(int principals, int capacity)
 {
     private readonly Dictionary<string, Entry> entries = [];
     private readonly Queue<string>[] queues = [.. Enumerable.Range(0, principals).Select(_ => new Queue<string>())];
+    private bool isEvictionSuspended;
 
     /// <summary>For each principal, the names in its queue that it has attested, oldest first.</summary>
     public IReadOnlyList<IReadOnlyCollection<string>> Attested =>
         [.. queues.Select((queue, attester) => queue.Where(name => HasAttested(attester, name)).ToList())];
 
-    /// <summary>The tickets of the names in <see cref="Attested"/>, and of some others.</summary>
-    public IEnumerable<(int Attester, string Name, byte[] Ticket)> Tickets(IReadOnlySet<string> others) =>
+    public IEnumerable<string> Pinned => entries.Where(entry => entry.Value.Pins > 0).Select(entry => entry.Key);
+
+    public IEnumerable<(int Attester, string Name, byte[] Ticket)> Tickets =>
         from entry in entries
         from slot in entry.Value.Slots
-        where slot.Ticket is not null && (slot is { IsAttested: true, IsQueued: true } || others.Contains(entry.Key))
+        where slot.Ticket is not null
         select (slot.Attester, entry.Key, slot.Ticket);
 
     public bool HasAttested(int attester, string name) => Find(attester, name)?.IsAttested == true;
@@ -56,7 +58,7 @@ internal sealed class AttestationCache(int principals, int capacity)
         return true;
     }
 
-    /// <summary>Keeps a ticket from a snapshot, which goes on to queue or pin its name.</summary>
+    /// <summary>Keeps a ticket from a snapshot, without queueing its name.</summary>
     public void RestoreTicket(int attester, string name, byte[] ticket) => SlotOf(attester, name).Ticket = ticket;
 
     public void Pin(string name) => EntryOf(name).Pins++;
@@ -65,6 +67,16 @@ internal sealed class AttestationCache(int principals, int capacity)
     {
         entries[name].Pins--;
         Trim(name);
+    }
+
+    /// <summary>Keeps every name as if it were pinned, until <see cref="ResumeEviction"/>.</summary>
+    public void SuspendEviction() => isEvictionSuspended = true;
+
+    /// <summary>Evicts the names that are neither queued nor pinned.</summary>
+    public void ResumeEviction()
+    {
+        isEvictionSuspended = false;
+        entries.Keys.ToList().ForEach(Trim);
     }
 
     private Slot? Find(int attester, string name) =>
@@ -103,7 +115,7 @@ internal sealed class AttestationCache(int principals, int capacity)
 
     private void Trim(string name)
     {
-        if (entries[name] is { Pins: 0 } entry)
+        if (!isEvictionSuspended && entries[name] is { Pins: 0 } entry)
         {
             entry.Slots.RemoveAll(slot => !slot.IsQueued);
             if (entry.Slots.Count == 0)

@@ -40,15 +40,16 @@ public sealed class Attestations
 
     internal AttestationCache Cache { get; }
 
-    /// <summary>The tickets that a snapshot has to save. It omits old attestations, so a party needs its own for what it holds.</summary>
+    /// <summary>
+    /// The tickets that a snapshot has to save: all of them, since a message that the log holds after the snapshot may rely on any.
+    /// A snapshot omits attestations that have left their queue, so a party needs its own ticket for a pinned name.
+    /// </summary>
     internal IEnumerable<(int Attester, string Name, byte[] Ticket)> Tickets =>
-        Cache
-            .Tickets(held.Values.ToHashSet())
-            .Concat(
-                from name in held.Values
-                where Cache.HasAttested(parts.Me, name) && Cache.TicketOf(parts.Me, name) is null
-                select (parts.Me, name, TicketKey.Issue(name))
-            );
+        Cache.Tickets.Concat(
+            from name in Cache.Pinned
+            where Cache.HasAttested(parts.Me, name) && Cache.TicketOf(parts.Me, name) is null
+            select (parts.Me, name, TicketKey.Issue(name))
+        );
 
     /// <summary>Issues this node's tickets. A host replaces it with one that survives a restart.</summary>
     internal TicketKey TicketKey { get; set; } = new(Entropy.Bytes(32));
@@ -220,14 +221,16 @@ public sealed class Attestations
     }
 
     // Whether a scheme's word on a party's attestation replaces the party's own message. Whoever forges the attestation chooses
-    // its verifiers, so only this node's own line from the party counts.
+    // its verifiers, so only this node's own line from the party counts. Nobody stands for the node itself: a line such as
+    // `z -> *` also matches z as the receiver, and no obligation covers that.
     private bool StandsForParty(int scheme, in StatementText text) =>
         text.RecordType == parts.Codec.Attestation
         && text.Verifiers.Contains(parts.Me)
         && (
             IsRedeciding
             || (
-                !IsConnectedWith(parts.Codec.PrincipalOf(text.Issuer))
+                text.Issuer != parts.Me
+                && !IsConnectedWith(parts.Codec.PrincipalOf(text.Issuer))
                 && parts.Lines.Authentication(text.LineType, text.Issuer, parts.Me)?.Schemes.Contains(scheme) == true
             )
         );
