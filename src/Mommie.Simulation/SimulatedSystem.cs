@@ -207,6 +207,10 @@ public sealed class SimulatedSystem
             && s.Verifiers.Any(v => RoleOf(v) == RoleOf(verifier))
         );
 
+    /// <summary>Whether a principal is among a statement's auditors. ANYONE stands for the members of roles, as it does for nodes.</summary>
+    internal bool IsAuditor(WireStatement statement, Principal principal) =>
+        statement.Auditors.IsAnyone ? RoleOf(principal) is not null : statement.Auditors.Members.Contains(principal);
+
     private bool Attests(string name) =>
         Plan
             .Authentication.Concat(Plan.NonRepudiation)

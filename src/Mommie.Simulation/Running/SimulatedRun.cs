@@ -313,21 +313,16 @@ internal sealed class SimulatedRun
         return Violation is null && scheduler.Now >= end;
     }
 
-    // Whoever has accepted a statement as auditable can convince its auditors. ANYONE stands for the principals that run a NODE.
+    // Whoever has accepted a statement as auditable can convince its auditors.
     private void ShowAround(
         HashSet<Principal> living,
         IEnumerable<(WireStatement Statement, Principal Holder)> accepted
     )
     {
-        var anyone = system.Nodes.Select(node => node.Principal).ToHashSet();
         foreach (var (statement, holder) in accepted)
         {
             foreach (
-                var auditor in living.Where(a =>
-                    a != holder
-                    && a != statement.Issuer
-                    && (statement.Auditors.IsAnyone ? anyone.Contains(a) : statement.Auditors.Members.Contains(a))
-                )
+                var auditor in living.Where(a => a != holder && a != statement.Issuer && system.IsAuditor(statement, a))
             )
             {
                 var own = system.SayingOf(holder, auditor) ?? system.CarrierOf(holder, auditor);

@@ -151,7 +151,7 @@ internal sealed class StatementWatch
 
         // What its issuer could show to nobody does not come at all.
         // The copy that arrives may be that of any publication, and has to bring only what that one cited.
-        bool IsMissing(WireStatement c) => PromiseLedger.IsPromised(c, me) && !believed.Contains((c, me));
+        bool IsMissing(WireStatement c) => c.Issuer != me && system.IsAuditor(c, me) && !believed.Contains((c, me));
         // Another copy may come first: one that was stripped, or made up before it was published and attested.
         var isOriginal = !Stripped.Contains(statement) && !Forged.ContainsKey(statement);
         if (!isCited && isOriginal && cited.TrueForAll(citing => citing.Any(IsMissing)))

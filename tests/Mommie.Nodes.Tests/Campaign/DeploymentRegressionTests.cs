@@ -26,6 +26,17 @@ public sealed class DeploymentRegressionTests
             """,
             "proved"
         ),
+        ["a trusted verifier is sent a citation for anyone"] = new(
+            """
+            ROLE Gamma G; ASSUME COUNT(G) == 1; CONST PRINCIPAL Z; RECORD Y { }
+            NODE Gamma IN G {
+              TRANSITION Pass WHEN [a A == 1, ME, ANYONE] X x @@{ PUBLISH [ME, Z, ANYONE] Y() CITING [a, _, ANYONE] X; @@}
+            }
+            """,
+            "PUBLISH [ME, G, ANYONE] X(1);",
+            "[Constants] Z = z; [Authentication] * <-> * : HMAC-SHA256; [Non-repudiation] * -> * : ED25519;",
+            "proved"
+        ),
         ["the role of a party has no NODE"] = new(
             "ROLE Witness W; ASSUME COUNT(W) == 1;",
             "PUBLISH [ME, B, NOONE] X(1);",
