@@ -11,7 +11,7 @@ namespace Mommie.Runtime.Hosting.Delivery;
 /// <summary>
 /// What the node has published and not retired. What some verifier is owed stays, however long it is away; of the rest
 /// the newest stay, for verifiers that come back without their memory. For a verifier that may RESTART, all stay
-/// except attestations: no program can retire those, and a receiver that lacks one asks for it again.
+/// except <see cref="Publication.IsAttestation">attestations</see>.
 /// </summary>
 internal sealed class Journal
 {
@@ -99,7 +99,11 @@ internal sealed class Journal
             return false;
         }
 
-        var publication = new Publication(statement, citing, verifiers, number, now) { Parties = parties };
+        var publication = new Publication(statement, citing, verifiers, number, now)
+        {
+            Parties = parties,
+            IsAttestation = IsAttestation(statement),
+        };
         publication.Unwatched += earlier?.Unwatched ?? 0;
         live.Add(statement, publication);
         evidence.Cite(citing);
@@ -134,10 +138,7 @@ internal sealed class Journal
             --publication.Owed > 0
             || !publication.IsLive
             || publication.IsRepetition
-            || (
-                publication.Statement.RecordType < recordTypes
-                && Array.Exists(publication.Verifiers, static v => v.MayRestart)
-            )
+            || (!publication.IsAttestation && Array.Exists(publication.Verifiers, static v => v.MayRestart))
         )
         {
             return;
@@ -289,6 +290,7 @@ internal sealed class Journal
             {
                 Owed = 1,
                 Parties = parties,
+                IsAttestation = IsAttestation(statement),
             };
             live.Add(statement, publication);
             evidence.Cite(publication.Citing);
@@ -339,6 +341,7 @@ internal sealed class Journal
             {
                 var repetition = new Publication(attestation.Statement, [], [outbox], attestation.Number, now)
                 {
+                    IsAttestation = true,
                     IsRepetition = true,
                 };
                 outbox.Add(attestation.Repetitions[outbox] = repetition, now);
@@ -347,6 +350,8 @@ internal sealed class Journal
 
         return true;
     }
+
+    private bool IsAttestation(WireStatement statement) => statement.RecordType >= recordTypes;
 
     // Queues drop it when they next come to it.
     private void End(Publication publication)

@@ -22,6 +22,7 @@ internal sealed class Outbox(
 )
 {
     private const int BurstFactor = 4;
+    private const int AttestationRetries = 3;
     private const long MinBytesToCompact = 4096;
 
     private readonly Queue<Publication> sent = new();
@@ -333,7 +334,7 @@ internal sealed class Outbox(
             acknowledged++;
             var publication = sent.Dequeue();
             Refusal? refusal = refused is not null && refused.TryGetValue(acknowledged, out var r) ? r : null;
-            if (refusal is Refusal.NoRoom or Refusal.NotWhole && IsPromised(publication))
+            if (refusal is Refusal.NoRoom or Refusal.NotWhole && IsPromised(publication) && !IsAbandoned(publication))
             {
                 if (refusal == Refusal.NotWhole)
                 {
@@ -437,6 +438,14 @@ internal sealed class Outbox(
             sent.Enqueue(publication);
         }
     }
+
+    // An attestation also goes to receivers that do not rely on it. No obligation covers those lines, so such a receiver may defer
+    // it for ever, and the backlog would block this node's calls. One that does need it has a message waiting for it, and asks
+    // for it again with each retransmission of that message. A release before protocol 3 does not ask.
+    private bool IsAbandoned(Publication publication) =>
+        publication.IsAttestation
+        && attempts.GetValueOrDefault(publication) >= AttestationRetries
+        && Link is { Peer.SpeaksProtocol3: true };
 
     private void Postpone(Publication publication, TimeSpan now)
     {

@@ -47,6 +47,9 @@ internal sealed class Publication(
     /// <summary>Those who attest it. An UNTIL never ends delivery to them, since other verifiers may wait for their attestations.</summary>
     public IReadOnlyList<Principal> Parties { get; init; } = [];
 
+    /// <summary>Whether it attests another statement. No program can retire it, and a receiver that lacks it asks for it again.</summary>
+    public required bool IsAttestation { get; init; }
+
     /// <summary>Whether it only repeats an attestation. It is neither saved nor retained: whoever misses it asks again.</summary>
     public bool IsRepetition { get; init; }
 

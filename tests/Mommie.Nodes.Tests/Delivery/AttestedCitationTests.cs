@@ -109,6 +109,35 @@ public sealed class AttestedCitationTests
     }
 
     [Fact]
+    public void An_attestation_that_its_receiver_can_never_accept_does_not_stay_owed()
+    {
+        // w1 attests Drafts for z, and tells k too. k would need y's word for that, and has no such line from y.
+        using var court = new Court(
+            """
+            [Authentication] A -> z : TTP(w1); w1 -> K : TTP(y); Appeal: y -> K : HMAC-SHA256; w1 -> y, z : HMAC-SHA256;
+            A, K, J, S, z -> * : HMAC-SHA256; [Non-repudiation] A -> * : TTP(z);
+            """
+        );
+        court.Call("a", "write 3");
+        Assert.Equal([1, 2, 3], court.Drafts("k"));
+        Assert.Equal(0, court.Peers["w1"].Status().Owed);
+    }
+
+    [Fact]
+    public void A_chain_delivers_after_a_long_absence_of_its_last_party()
+    {
+        using var court = new Court(
+            "[Authentication] z -> K, J : TTP(y); * <-> * : HMAC-SHA256; [Non-repudiation] A -> * : TTP(z);"
+        );
+        court.Stop("y");
+        court.Call("a", "write 20", 120_000);
+        Restart(court, isOrderly: false, "k");
+        court.Start("y");
+        court.Peers.Run(120_000);
+        Assert.Equal(20, court.Drafts("k").Length);
+    }
+
+    [Fact]
     public void A_party_attests_nothing_for_a_forged_ticket()
     {
         using var court = new Court(Party);
