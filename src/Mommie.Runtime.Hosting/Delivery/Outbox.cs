@@ -85,7 +85,7 @@ internal sealed class Outbox(
     /// <summary>When the next statement is to be sent: at once, or when its batch is full or old enough.</summary>
     public TimeSpan Due =>
         whole.Count > 0 ? TimeSpan.Zero
-        : batches.Of(waiting.Peek().Statement.RecordType) is not { } rule || waiting.Count >= rule.Count ? TimeSpan.Zero
+        : BatchRuleOf(waiting.Peek()) is not { } rule || waiting.Count >= rule.Count ? TimeSpan.Zero
         : rule.Delay is { } delay ? waiting.Peek().Since + delay
         : TimeSpan.MaxValue;
 
@@ -280,7 +280,7 @@ internal sealed class Outbox(
         }
 
         batch.Clear();
-        var rule = batches.Of(waiting.Peek().Statement.RecordType);
+        var rule = BatchRuleOf(waiting.Peek());
         do
         {
             var next = waiting.Dequeue();
@@ -293,9 +293,7 @@ internal sealed class Outbox(
                 OwedBytes -= next.Size;
             }
         } while (
-            batch.Count < (rule?.Count ?? 1)
-            && waiting.TryPeek(out var following)
-            && batches.Of(following.Statement.RecordType) == rule
+            batch.Count < (rule?.Count ?? 1) && waiting.TryPeek(out var following) && BatchRuleOf(following) == rule
         );
 
         if (batch.Count > 1 && SendBatch())
@@ -376,6 +374,11 @@ internal sealed class Outbox(
         return count;
     }
 
+    // A receiver defers a whole batch if one statement lacks an attestation or exceeds the evidence quota. A retransmission
+    // therefore travels alone: it might otherwise share every batch with such a statement, and never arrive.
+    private BatchRule? BatchRuleOf(Publication publication) =>
+        batches.Of(publication.Statement.RecordType) is { } rule && !attempts.ContainsKey(publication) ? rule : null;
+
     // Settles a queued publication that is no longer promised; the caller then drops it.
     private bool Discard(Publication publication)
     {
@@ -384,6 +387,7 @@ internal sealed class Outbox(
             return false;
         }
 
+        attempts.Remove(publication);
         settle(publication);
         return true;
     }

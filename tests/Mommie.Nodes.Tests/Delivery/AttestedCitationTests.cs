@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Mommie.Runtime.Hosting.Connections;
 using Xunit;
 
@@ -138,6 +139,38 @@ public sealed class AttestedCitationTests
     }
 
     [Fact]
+    public void A_statement_that_stays_unattested_does_not_starve_the_rest_of_its_batch()
+    {
+        // Only the Drafts of `write` name the senate, and so wait for z.
+        using var court = new Court(
+            Macs + "[Non-repudiation] A -> S : TTP(z); A -> * : ED25519; [Batching] A -> K : 1000 / 10s;"
+        );
+        court.Stop("z");
+        court.Peers.Call("a", "write 100");
+        court.Call("a", "offer 500", 15_000);
+        Assert.Equal([500], court.Drafts("k"));
+        Assert.Single(court.Peers.Frames, frame => frame.Kind == FrameKind.Batch);
+    }
+
+    [Fact]
+    public void A_deferred_publication_is_freed_once_it_is_retired()
+    {
+        using var court = new Court(Party);
+        court.Stop("z");
+        court.Call("a", "write 1", 100);
+        var publication = PendingPublication(court, "a", "k");
+        while (court.Peers["a"].Outboxes.Any(outbox => outbox.Unacknowledged > 0))
+            court.Peers.Run(1);
+
+        // This retires the Draft while it waits for its retransmission.
+        court.Call("a", "plead");
+        court.Start("z");
+        court.Peers.Run(30_000);
+        GC.Collect();
+        Assert.False(publication.IsAlive);
+    }
+
+    [Fact]
     public void A_party_attests_nothing_for_a_forged_ticket()
     {
         using var court = new Court(Party);
@@ -180,6 +213,10 @@ public sealed class AttestedCitationTests
             frame => frame.To == "k" && FrameBuffer.IsAboutAttestations(frame.Kind)
         );
     }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static WeakReference PendingPublication(Court court, string issuer, string verifier) =>
+        new(court.Peers[issuer].Outboxes.Single(outbox => outbox.Verifier.Name == verifier).All.Single());
 
     private static void Restart(Court court, bool isOrderly, params string[] names)
     {
