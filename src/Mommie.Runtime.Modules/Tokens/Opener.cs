@@ -7,7 +7,10 @@ using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime.Modules.Tokens;
 
-/// <summary>Reads and checks what <see cref="Sealer"/> writes. Nothing is kept of a message that is refused.</summary>
+/// <summary>
+/// Reads and checks what <see cref="Sealer"/> writes. Nothing is kept of a message that is refused, except that a party attests
+/// each statement as soon as it has authenticated it.
+/// </summary>
 internal sealed partial class Opener(NotaryParts parts) : IDisposable
 {
     /// <summary>The one refusal that a retransmission can overcome.</summary>
@@ -97,12 +100,17 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
     private string? ReadSingle(ReadOnlySpan<byte> message, int channel)
     {
         var reader = new ByteReader(message);
-        if (ReadOwn(ref reader, channel, out var issuer) is { } refusal)
+        if (!TryRead(ref reader, out var text, out var list))
+        {
+            return Malformed;
+        }
+
+        if (OpenOwn(text, list, channel) is { } refusal)
         {
             return refusal;
         }
 
-        var end = reader.Position;
+        var (issuer, end) = (text.Issuer, reader.Position);
         if (!reader.Int(out var count))
         {
             return Malformed;
@@ -173,15 +181,23 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
         statements = new ByteReader(batch);
         while (!statements.IsAtEnd)
         {
-            var refusal = ReadOwn(ref statements, channel, out var issuer);
-            if (refusal is not null || !statements.Int(out count))
+            if (!TryRead(ref statements, out var text, out var list) || !statements.Int(out count))
             {
-                return refusal ?? Malformed;
+                return Malformed;
             }
 
+            // This must precede OpenOwn, which takes the batch's MACs for the statement's own and may attest it at once.
+            // Refusing the batch afterwards would not take that attestation back.
+            var issuer = text.Issuer;
             if (issuer != first.Issuer)
             {
                 return "it is a batch of several issuers";
+            }
+
+            var refusal = OpenOwn(text, list, channel);
+            if (refusal is not null)
+            {
+                return refusal;
             }
 
             if (count > 0 && !IsAnsweredBy(channel, issuer) && !covered.Contains(parts.Identity(issuer, parts.Me)))
@@ -200,15 +216,9 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
     }
 
     // The statement that a message is about.
-    private string? ReadOwn(ref ByteReader reader, int channel, out int issuer)
+    private string? OpenOwn(in StatementText text, in TokenList list, int channel)
     {
-        issuer = -1;
-        if (!TryRead(ref reader, out var text, out var list))
-        {
-            return Malformed;
-        }
-
-        issuer = text.Issuer;
+        var issuer = text.Issuer;
         return issuer == parts.Me ? "it has this node itself as its issuer"
             : text.Verifiers.Contains(parts.Me) ? Verify(text, list, issuer == channel)
             : !parts.Rules.IsAttester(text, parts.Me) ? Audit(text, list, issuer)

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Security.Cryptography;
 using Mommie.Runtime;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Plans;
@@ -111,6 +112,36 @@ internal sealed class Forger : IDisposable
         }
 
         return Seal(own, [statement], receiver);
+    }
+
+    /// <summary>A batch under the Byzantine node's own MACs, in which another issuer's statement follows one of its own.</summary>
+    /// <returns>Null if the node has no line to the receiver for that record type.</returns>
+    internal byte[]? MixedBatch(WireStatement statement, Principal receiver)
+    {
+        var to = parts.Codec.NumberOf(receiver);
+        if (Liar is not { } issuer || parts.Lines.Authentication(statement.RecordType, parts.Me, to) is null)
+        {
+            return null;
+        }
+
+        // An entry of a batch is a single message without its first byte.
+        WireStatement own = new(issuer, ValueSet.Of(receiver), Auditors.NoOne, statement.RecordType, statement.Record);
+        byte[] entries = [.. Seal(own, [], receiver).AsSpan(1), .. Message(statement, tokens: [0, 0]).AsSpan(1)];
+        var macs = parts.Lines.Schemes.Where(scheme => !scheme.IsShown && Holds(scheme, to)).ToList();
+
+        var writer = new ByteWriter();
+        writer.Take(1)[0] = Sealer.Batch;
+        writer.Int(entries.Length);
+        writer.Bytes(entries);
+        writer.Short(macs.Count);
+        foreach (var mac in macs)
+        {
+            writer.Short(mac.Number);
+            var token = writer.Take(mac.Mechanism.TokenSize);
+            parts.Authenticator.Make(mac.Number, TokenKind.Batch, to, SHA256.HashData(entries), token);
+        }
+
+        return writer.Written.ToArray();
     }
 
     /// <summary>What the liar says to a receiver so that it takes a statement for said; null where nobody asks the liar.</summary>

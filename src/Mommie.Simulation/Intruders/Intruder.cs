@@ -207,6 +207,24 @@ internal sealed class Intruder : IDisposable
         Show(forger, liar, target, statement, system.CarrierOf(liar, target.Me));
     }
 
+    // A party attests while it reads a message, so a batch can do harm even if it is refused in the end.
+    private void SendMixedBatches(Forger forger, WireStatement statement)
+    {
+        if (forger.Liar is not { } sender)
+        {
+            return;
+        }
+
+        var parties = forger.AttestationsOf(statement, sender).ConvertAll(attestation => attestation.Issuer);
+        foreach (var party in targets.Where(t => parties.Contains(t.Me) && !t.Loop.IsStopped && t.Knows(sender)))
+        {
+            if (forger.MixedBatch(statement, party.Me) is { } batch)
+            {
+                Send(forger, party, party.PeerOf(sender), batch);
+            }
+        }
+    }
+
     // Something that another could say, and has not said.
     private void Invent(Forger forger, Seat target, WireStatement? statement)
     {
@@ -221,6 +239,7 @@ internal sealed class Intruder : IDisposable
             Send(forger, target, peer, attestation);
         }
 
+        SendMixedBatches(forger, statement);
         var message = forger.Forge(statement, target.Me);
         watch.Forged[statement] = new([
             Means(forger, target, statement, attestation is not null),
@@ -244,6 +263,7 @@ internal sealed class Intruder : IDisposable
             Send(forger, target, peer, attestation);
         }
 
+        SendMixedBatches(forger, statement);
         var message = forger.Cite(own, statement, null, target.Me);
         watch.Forged[statement] = new([
             Means(forger, target, statement, attestation is not null),

@@ -43,6 +43,12 @@ public sealed class DeploymentRegressionTests
             "w_1 : Witness; [Authentication] A -> B : TTP(w_1); * <-> * : HMAC-SHA256;",
             "proved"
         ),
+        ["a Byzantine node adds another issuer's statement to its batch for a party"] = new(
+            Byzantine,
+            "PUBLISH [ME, B, B] X(1);",
+            "[Authentication] * <-> * : HMAC-SHA256; [Non-repudiation] A -> * : TTP(z);",
+            "proved"
+        ),
         ["an attesting set audits what it does not verify"] = new(
             Byzantine,
             "PUBLISH [ME, B, A] X(1);",
