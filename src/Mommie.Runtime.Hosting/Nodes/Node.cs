@@ -176,7 +176,8 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
                 deadlines?.Read();
             }
 
-            if (core.Run())
+            // A node that is its own party attests what it has just published in the next turn.
+            if (core.Run() || setup.Notary.Attestations is { Owed: > 0 })
             {
                 loop.Ready(this);
             }

@@ -171,6 +171,18 @@ public sealed class AttestedCitationTests
     }
 
     [Fact]
+    public void An_issuer_without_a_log_sends_its_own_attestation_at_once()
+    {
+        using var court = new Court(Macs + "[Non-repudiation] A -> * : TTP(a);");
+        court.Stop("a");
+        court.Peers.Start("a");
+        court.Peers.Connect("a", "k");
+        court.Peers.Run(10);
+        court.Call("a", "write 1", 10);
+        Assert.Equal([1], court.Drafts("k"));
+    }
+
+    [Fact]
     public void A_party_attests_nothing_for_a_forged_ticket()
     {
         using var court = new Court(Party);
