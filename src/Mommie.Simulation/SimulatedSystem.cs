@@ -211,6 +211,9 @@ public sealed class SimulatedSystem
     internal bool IsAuditor(WireStatement statement, Principal principal) =>
         statement.Auditors.IsAnyone ? RoleOf(principal) is not null : statement.Auditors.Members.Contains(principal);
 
+    /// <summary>A principal's position in the plan, by which messages name it.</summary>
+    internal int NumberOf(Principal principal) => Plan.Principals.TakeWhile(p => p.Name != principal.Name).Count();
+
     private bool Attests(string name) =>
         Plan
             .Authentication.Concat(Plan.NonRepudiation)
@@ -218,8 +221,6 @@ public sealed class SimulatedSystem
             .Any(use => use is { Keys: PlanKeys.Attested, Group: { } parties } && parties.Contains(name));
 
     private string? RoleOf(Principal principal) => Plan.Principals.FirstOrDefault(p => p.Name == principal.Name)?.Role;
-
-    private int NumberOf(Principal principal) => Plan.Principals.TakeWhile(p => p.Name != principal.Name).Count();
 
     /// <summary>Whether an INVARIANT is to be looked at.</summary>
     internal bool IsAsked(Invariant invariant) =>

@@ -30,6 +30,21 @@ internal sealed partial class Opener(NotaryParts parts) : IDisposable
     private readonly RootCheck tokens = new(parts);
     private readonly bool isTrustedParty = !parts.Lines.Programs.Contains(parts.Me);
 
+    /// <summary>The number of the issuer that a message names, unverified. A batch has only one.</summary>
+    /// <returns>Null if the message is malformed.</returns>
+    public static int? ClaimedIssuer(ReadOnlySpan<byte> message)
+    {
+        var statement = new ByteReader(
+            message switch
+            {
+                [Sealer.Single, .. var rest] => rest,
+                [Sealer.Batch, _, _, _, _, .. var afterLength] => afterLength,
+                _ => [],
+            }
+        );
+        return statement.Short(out var issuer) ? issuer : null;
+    }
+
     /// <summary>Reads and checks a message.</summary>
     /// <param name="message">The bytes.</param>
     /// <param name="channel">The principal at the other end of an authenticated channel; -1 where there is none.</param>

@@ -1,6 +1,7 @@
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Connections;
+using Mommie.Runtime.Hosting.Delivery.Stages;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Simulation;
@@ -246,6 +247,22 @@ internal sealed class Intruder : IDisposable
             $"{forger.Liar?.Name ?? "The network"} sends {names.Of(statement)} to {target.Me} in the name of {statement.Issuer}.",
         ]);
         Send(forger, target, peer, message);
+        RelayThrough(statement.Issuer, forger, target, message);
+    }
+
+    // If its supposed issuer relayed a forgery, it would arrive on that issuer's own channel.
+    private void RelayThrough(Principal issuer, Forger forger, Seat target, byte[] message)
+    {
+        if (
+            forger.Liar is { } sender
+            && targets.Find(t => t.Me == issuer) is { Loop.IsStopped: false } relay
+            && relay.Knows(sender)
+        )
+        {
+            var link = new LooseLink(relay.Loop, relay.PeerOf(sender), limits);
+            Envelopes.Write(link.Output, Passing.Relay, [new([system.NumberOf(target.Me)], message)]);
+            relay.Node.Receive(link, FrameKind.Envelopes, link.Output.TakeFrames()[0].Content);
+        }
     }
 
     // The same, as evidence that a liar cites.

@@ -110,8 +110,7 @@ internal sealed class Meddler : IDisposable
         }
 
         var link = new LooseLink(target.Loop, target.PeerOf(relay), target.Node.Setup.Limits);
-        var number = system.Plan.Principals.TakeWhile(p => p.Name != receiver.Name).Count();
-        Envelopes.Write(link.Output, Passing.Last, [new([number], message)]);
+        Envelopes.Write(link.Output, Passing.Last, [new([system.NumberOf(receiver)], message)]);
         watch.Sender = relay;
         if (target.Node.Receive(link, FrameKind.Envelopes, link.Output.TakeFrames()[0].Content) is not null)
         {

@@ -49,6 +49,20 @@ public sealed class DeploymentRegressionTests
             "[Authentication] * <-> * : HMAC-SHA256; [Non-repudiation] A -> * : TTP(z);",
             "proved"
         ),
+        ["a forgery is relayed by its supposed issuer"] = new(
+            """
+            ROLE Gamma G; ASSUME COUNT(G) == 1; FAULTS { G BYZANTINE AT MOST 1; } RECORD Y { }
+            NODE Gamma IN G { TRANSITION Ask @@{ PUBLISH [ME, A, NOONE] Y(); @@} }
+            ROLE Delta D; ASSUME COUNT(D) == 2;
+            NODE Delta IN D { INPUT say(Int n); TRANSITION Say ON say(k) @@{ PUBLISH [ME, B, NOONE] X(k); @@} }
+            """,
+            "",
+            """
+            [Channels] D <-> B : TLS; [Authentication] D -> B : Plain; * <-> * : HMAC-SHA256;
+            [Dissemination] G -> A : PULL;
+            """,
+            "proved"
+        ),
         ["an attesting set audits what it does not verify"] = new(
             Byzantine,
             "PUBLISH [ME, B, A] X(1);",

@@ -1,5 +1,6 @@
 using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Hosting.Delivery.Stages;
+using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Modules.Tokens.Lines;
 using Mommie.Runtime.Modules.Tokens.Texts;
 using Mommie.Runtime.Wire;
@@ -91,16 +92,43 @@ public sealed class RelayedCitationTests
         Assert.Equal([1], court.Drafts("s"));
     }
 
+    [Theory]
+    [InlineData("OPTIMISTIC(j1) 1s;", false)]
+    [InlineData("OPTIMISTIC(j1) 1s;", true)]
+    [InlineData("PULL(j1) 1s;", false)]
+    [InlineData("FLOOD 1s;", false)]
+    public void No_node_forwards_a_message_in_its_own_name(string stages, bool isBatch)
+    {
+        using var court = new Court(Signed + stages);
+        var principals = court.Peers.Plan.Principals.Select(p => new Runtime.Principal(p.Name)).ToList();
+        var (j1, j2) = (principals.IndexOf(new("j1")), principals.IndexOf(new("j2")));
+        var single = new SingleMessage(
+            new(principals[j1], [principals[j2]], Runtime.Auditors.NoOne, 0, new byte[] { 7 }),
+            [0, 0]
+        ).Write(new(new(principals), recordTypes: 3));
+        var forgery = isBatch
+            ? [Sealer.Batch, .. BitConverter.GetBytes(single.Length - 1), .. single[1..], 0, 0]
+            : single;
+        court.Peers.Tamper = frame =>
+            frame.To == "j1" ? Rewrite(frame, envelopes => [new([j2], forgery), .. envelopes], sender: "k") : frame;
+
+        court.Call("a", "write 1");
+        court.Call("k", "file 1 1");
+        var carriers = court.Peers.Frames.Where(frame => frame.Content.AsSpan().IndexOf(forgery) >= 0);
+        Assert.Equal(["k"], carriers.Select(frame => frame.From));
+        Assert.Equal([1], court.Drafts("j2"));
+    }
+
     private static Frame Relayed(Frame frame, Func<byte[], byte[]> change) =>
         Rewrite(
             frame,
             all => all.ConvertAll(e => e.Receivers.Length == 0 ? e : e with { Message = change(e.Message) })
         );
 
-    private static Frame Rewrite(Frame frame, Func<List<Envelope>, List<Envelope>> change)
+    private static Frame Rewrite(Frame frame, Func<List<Envelope>, List<Envelope>> change, string sender = "j1")
     {
         if (
-            frame is not { From: "j1", Kind: FrameKind.Envelopes }
+            (frame.From, frame.Kind) != (sender, FrameKind.Envelopes)
             || Envelopes.Read(frame.Content) is not var (passing, all)
         )
             return frame;

@@ -1,5 +1,6 @@
 using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Hosting.Delivery.Digests;
+using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime.Hosting.Delivery.Stages;
@@ -34,6 +35,14 @@ internal sealed class Relaying(Roster roster, Principal me, HostLimits limits)
         }
 
         var (own, id) = (roster.NumberOf(me), StageId.In(envelopes));
+
+        // What this node forwards arrives on its own channel, which authenticates any message that names it as the issuer.
+        // No honest issuer sends such an envelope. The link stays open, since the peer may only have flooded it.
+        if (envelopes.Exists(e => e.Receivers.Length > 0 && Opener.ClaimedIssuer(e.Message) == own))
+        {
+            return null;
+        }
+
         var taken = default(Taken);
         if (envelopes.Find(e => e.Receivers.Contains(own)) is { Message: { } message })
         {
