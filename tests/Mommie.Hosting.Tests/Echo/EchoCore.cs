@@ -83,6 +83,8 @@ internal abstract class EchoCore(Principal me, string role, int type, INodeHost 
 
     public virtual bool Drop(string input) => false;
 
+    public ReadOnlyMemory<byte> Field(WireStatement statement, int field) => statement.Record;
+
     public void Advance(TimeSpan now) { }
 
     public virtual bool Run()

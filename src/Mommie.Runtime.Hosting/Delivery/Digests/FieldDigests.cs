@@ -23,6 +23,9 @@ internal sealed class FieldDigests
     // What a hash takes beside its own bytes.
     private const int Frame = 5;
 
+    // A frame names a line in one byte. The fields of further lines travel whole.
+    private const int MaxLines = 256;
+
     private readonly Line[] lines;
     private readonly INodeCore core;
     private readonly Contents contents;
@@ -40,6 +43,7 @@ internal sealed class FieldDigests
             .. (plan.Digests ?? [])
                 .OrderBy(d => types.IndexOf(d.Record))
                 .ThenBy(d => d.Field)
+                .Take(MaxLines)
                 .Select(d => new Line(
                     types.IndexOf(d.Record),
                     d.Field,
@@ -203,7 +207,10 @@ internal sealed class FieldDigests
     private List<(int At, int Length, int Line)> Parts(byte[] whole, IEnumerable<WireStatement> statements)
     {
         var parts = new List<(int, int, int)>();
-        var next = 1;
+
+        // Any occurrence of a field's bytes will do, except one that overlaps a batch's count. A receiver that lacks the content
+        // refuses that many statements, and receipts go by position, so a wrong count would settle the wrong publications.
+        var next = whole[0] == (byte)FrameKind.Batch ? 1 + sizeof(ushort) : 1;
         foreach (var statement in statements)
         {
             foreach (var i in Enumerable.Range(0, lines.Length).Where(i => lines[i].RecordType == statement.RecordType))
