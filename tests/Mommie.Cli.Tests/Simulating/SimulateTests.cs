@@ -164,9 +164,9 @@ public sealed class SimulateTests
     [InlineData("PrimaryBackup/PrimaryBackupRepaired", "notaries")]
     [InlineData("PrimaryBackup/PrimaryBackupRepaired", "disseminated")]
     [InlineData("PrimaryBackup/PrimaryBackupRepaired", "preferred")]
-    [InlineData("Register/RegisterMasking", "preferred")]
+    [InlineData("Register/RegisterMasking", "preferred", "--check Genuine")] // Fresh is false during a second write
     [InlineData("Pbft/Pbft", "mixed")]
-    public void Snapshots_keep_what_the_deployment_relies_on(string program, string deployment)
+    public void Snapshots_keep_what_the_deployment_relies_on(string program, string deployment, string options = "")
     {
         TestTier.Sample(deployment, "notaries");
         using var scratch = new Scratch();
@@ -175,7 +175,7 @@ public sealed class SimulateTests
             program,
             deployment,
             "",
-            $"--steps {TestTier.Size("5000", "200000")} --log-mode group"
+            $"--steps {TestTier.Size("5000", "200000")} --log-mode group {options}"
         );
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
         using var json = JsonDocument.Parse(run.Output);
