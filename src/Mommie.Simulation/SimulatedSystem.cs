@@ -138,6 +138,12 @@ public sealed class SimulatedSystem
     internal bool LooksAtDeployment => Asked is null or [];
 
     /// <summary>
+    /// Whether every run has an attacker. Without INVARIANTs there is no verdict until one has attacked, and a single
+    /// run of a large cluster can use up all the steps.
+    /// </summary>
+    internal bool AttacksEveryRun => Asked is null && Scale.Nodes > 1;
+
+    /// <summary>
     /// Whether a line of [Authentication] says how a verifier is convinced of a statement, and how all are told it who attest it.
     /// </summary>
     internal bool IsCovered(WireStatement statement, Principal verifier)

@@ -71,7 +71,7 @@ internal sealed class SimulatedRun
         judge.Begin(Faults.Lying, Faults.Stopping);
         statements = new(system, judge, Faults);
         codec = new(judge.Principals, system.Program.RecordTypes.Count);
-        var intrudes = hasFaults && dice.Other(6).Next(3) == 0;
+        var intrudes = hasFaults && (system.AttacksEveryRun || dice.Other(6).Next(3) == 0);
         isPatient = hasFaults && system.LooksAtDeployment && dice.Other(7).Next(3) == 0;
         meddles = isPatient && dice.Other(7).Other(1).Next(3) > 0;
         limits = hasFaults ? ShrunkLimits.Draw(dice.Other(7).Other(2), meddles) : ShrunkLimits.None;

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace Mommie.Cli.Tests.Simulating;
 
-/// <summary>Services with 22 replicas answer calls in the simulator.</summary>
+/// <summary>The simulator tests clusters of 22 replicas: calls are answered, and deployments attacked.</summary>
 public sealed class LargeClusterTests
 {
     [Theory]
@@ -22,6 +22,36 @@ public sealed class LargeClusterTests
     {
         var report = Simulate("HotStuff", "JolteonService", "--steps", "40000");
         Assert.InRange(Count(report, "answered"), 3, Count(report, "calls"));
+    }
+
+    // A single run can use up all the steps, so the attacker cannot wait for a later one.
+    [Theory]
+    [InlineData("HMAC-SHA256", 0, "nothing is violated")]
+    [InlineData("Plain", 1, "MOM6022")]
+    public void Without_invariants_the_first_run_attacks_the_deployment(string mechanism, int code, string text)
+    {
+        using var scratch = new Scratch();
+        var program = scratch.Write(
+            "Census.mommie",
+            """
+            PROGRAM Census
+            ROLE Replica R;
+            RECORD Present { Int round; }
+            NODE Replica IN R {
+              VAR Bool heard <- FALSE;
+              INIT @@{ PUBLISH [ME, R, NOONE] Present(0); @@}
+              TRANSITION Hear WHEN [q R == 1, ME, NOONE] Present p @@{ heard <- TRUE; @@}
+            }
+            """
+        );
+        var deployment = scratch.Write(
+            "census.deploy",
+            $"DEPLOYMENT census FOR Census\n[Authentication] * -> * : {mechanism};\n"
+        );
+        string[] options = ["--members", "R=22", "--allow-unproved", "--no-invariants", "--runs", "1"];
+        var run = Tool.Run(["simulate", program, "--deployment", deployment, .. options]);
+        Assert.True((int)run.Code == code, run.Output + run.Error);
+        Assert.Contains(text, run.Output + run.Error);
     }
 
     private static long Count(JsonElement report, string name) => report.GetProperty(name).GetInt64();
