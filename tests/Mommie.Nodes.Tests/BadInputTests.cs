@@ -49,7 +49,7 @@ public sealed class BadInputTests(ITestOutputHelper output)
         var cluster = new Cluster(program, liars);
         var honest = cluster.Nodes.Values.ToList();
         var random = new Random(2);
-        var before = GC.GetTotalMemory(forceFullCollection: true);
+        var before = ManagedHeap.LiveBytes();
         var most = 0L;
         var time = 0;
         for (var i = 0; i < statements; i++)
@@ -70,7 +70,7 @@ public sealed class BadInputTests(ITestOutputHelper output)
                     cluster.Wait(++time);
                 }
 
-                most = Math.Max(most, GC.GetTotalMemory(forceFullCollection: true) - before);
+                most = Math.Max(most, ManagedHeap.LiveBytes() - before);
             }
         }
 

@@ -26,7 +26,7 @@ public sealed class MemoryTests
         {
             var left = callsOfRound;
             await gateway.RunAsync(() => Task.WhenAll(cluster.Clients.Select(CallOnAndOnAsync))).Soon(minutes: 2);
-            var memory = LiveBytes();
+            var memory = ManagedHeap.LiveBytes();
             before = round == 0 ? memory : before;
             Assert.InRange(memory, 0, before + (8 << 20));
 
@@ -52,7 +52,7 @@ public sealed class MemoryTests
         await cluster.StartReplicasAsync();
         var client = await cluster.StartAsync(cluster.Clients[0]);
         Assert.Equal(2, await Cluster.AskAsync(client, 1));
-        var memory = LiveBytes();
+        var memory = ManagedHeap.LiveBytes();
 
         var port = cluster.Ports[cluster.Replicas[0]];
         var left = Connections;
@@ -60,7 +60,7 @@ public sealed class MemoryTests
 
         Assert.Equal(4, await Cluster.AskAsync(client, 2));
         Assert.All(cluster.Hosts.Values, host => Assert.False(host.Completion.IsCompleted));
-        Assert.InRange(LiveBytes(), 0, memory + (16 << 20));
+        Assert.InRange(ManagedHeap.LiveBytes(), 0, memory + (16 << 20));
 
         async Task ThrowAsync(int seed)
         {
@@ -86,14 +86,5 @@ public sealed class MemoryTests
                 }
             }
         }
-    }
-
-    // GC.GetTotalMemory is an estimate, and has been less than zero here.
-    private static long LiveBytes()
-    {
-        GC.Collect();
-        GC.WaitForPendingFinalizers();
-        GC.Collect();
-        return GC.GetGCMemoryInfo(GCKind.FullBlocking).PromotedBytes;
     }
 }

@@ -231,7 +231,7 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
                 var disk = new DirectoryInfo(Keys)
                     .EnumerateFiles("*", SearchOption.AllDirectories)
                     .Sum(file => file.Length);
-                sizes.Add((GC.GetTotalMemory(forceFullCollection: true), disk));
+                sizes.Add((ManagedHeap.LiveBytes(), disk));
                 output.WriteLine(
                     $"{round} handovers: heap {sizes[^1].Heap >> 10} KiB, disk {disk >> 10} KiB, resident {Environment.WorkingSet >> 20} MiB"
                 );
