@@ -91,8 +91,8 @@ public sealed class Format4ServiceTests
     }
 
     [Theory]
-    [InlineData(CodecContext.ExactFormat, true)]
-    [InlineData(CodecContext.LatestFormat, false)]
+    [InlineData(ServiceFormat.Exact, true)]
+    [InlineData(ServiceFormat.Latest, false)]
     public void An_IOException_of_the_codec_stops_only_an_older_service(int format, bool stops)
     {
         var runner = new MachineRunner(
@@ -114,7 +114,7 @@ public sealed class Format4ServiceTests
 
     private ReplicatedState WithSessions(Func<IStateMachine<string, int>> create)
     {
-        var replica = DirectReplica.Of(create, log, CodecContext.ExactFormat);
+        var replica = DirectReplica.Of(create, log, ServiceFormat.Exact);
         replica.Begin(EpochRecord.Initial(first.Epoch, null));
         return replica;
     }

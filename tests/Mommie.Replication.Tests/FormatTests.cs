@@ -18,13 +18,13 @@ public sealed class FormatTests
     [Fact]
     public void Format_1_loses_what_it_lost_and_warns_and_raising_it_recovers_what_was_written()
     {
-        var replica = Of(() => new Bank(), log, CodecContext.LegacyFormat);
+        var replica = Of(() => new Bank(), log, ServiceFormat.Legacy);
         Assert.Equal(["100", "0"], Send(replica, "deposit", "read"));
         Assert.Contains("does not preserve Account.Balance", $"{log}");
         Raise(replica);
         Assert.Equal(["100", "200"], Send(replica, "read", "deposit"));
 
-        var other = Of(() => new Bank(), log, CodecContext.LegacyFormat);
+        var other = Of(() => new Bank(), log, ServiceFormat.Legacy);
         other.Restore(replica.Snapshot());
         Assert.Equal(["200"], Send(other, "read"));
     }
@@ -33,7 +33,7 @@ public sealed class FormatTests
     public void Format_1_gives_the_first_releases_answers_to_the_new_kinds_of_call() =>
         Assert.All(
             Execute(
-                Of(() => new Bank(), log, CodecContext.LegacyFormat),
+                Of(() => new Bank(), log, ServiceFormat.Legacy),
                 "c1",
                 Call.Of(CallKind.AskFormat),
                 Call.Of(CallKind.ExactCommand),
@@ -50,8 +50,8 @@ public sealed class FormatTests
     public void A_state_that_stopped_the_first_release_goes_on_whole()
     {
         var (replica, other) = (
-            Of(() => new Undo(), log, CodecContext.LegacyFormat),
-            Of(() => new Undo(), log, CodecContext.LegacyFormat)
+            Of(() => new Undo(), log, ServiceFormat.Legacy),
+            Of(() => new Undo(), log, ServiceFormat.Legacy)
         );
         Send(replica, "a", "b", "c");
         other.Restore(replica.Snapshot());
@@ -62,7 +62,7 @@ public sealed class FormatTests
     [Fact]
     public void Keys_that_would_merge_keep_the_format()
     {
-        var replica = Of(() => new Serials(), log, CodecContext.LegacyFormat);
+        var replica = Of(() => new Serials(), log, ServiceFormat.Legacy);
         Assert.Equal(["1", "2"], Send(replica, "5", "6"));
         var answer = Execute(replica, Operator, Call.Of(CallKind.RaiseFormat, 2))[0];
         Assert.Contains("two stored keys of type BigInteger", Encoding.UTF8.GetString(answer.Payload.Span));

@@ -289,7 +289,7 @@ public sealed class ReplicatedStateTests
         [.. answers.Select(a => Encoding.UTF8.GetString(a.Payload.Span))];
 
     private ReplicatedState NewReplica(TestMachine? machine = null) =>
-        Of(() => machine ?? new(), log, CodecContext.LegacyFormat);
+        Of(() => machine ?? new(), log, ServiceFormat.Legacy);
 
     private sealed class Tags()
         : StateMachine<(Dictionary<string, int> Lengths, HashSet<string> All), string, int>(([], []))

@@ -60,7 +60,7 @@ internal sealed class Witness(
     }
 
     public static Call CallOf(ReadOnlyMemory<byte> payload) =>
-        new(CodecContext.Current!.IsFormat4 ? CallKind.VerifiedCommand : CallKind.ExactCommand, payload);
+        new(CodecContext.Current!.IsVerifying ? CallKind.VerifiedCommand : CallKind.ExactCommand, payload);
 
     public Tagged Apply(Tagged command)
     {

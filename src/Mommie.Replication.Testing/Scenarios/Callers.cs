@@ -40,7 +40,7 @@ internal sealed class SimulatedCaller(Cluster cluster, SimulatedProcess process,
     {
         using var deadline = cancelsAfter is { } time ? new Deadline(time, default) : null;
         var (call, token) = (new Tagged(operation.Id, milliseconds, operation.Payload), deadline?.Token ?? default);
-        var hasFormat4 = cluster.Format == CodecContext.LatestFormat;
+        var hasFormat4 = ServiceFormat.Of(cluster.Format).IsVerifying;
         try
         {
             operation.Result = await (

@@ -41,7 +41,7 @@ internal sealed class Changes(Cluster cluster, SimulatedOperator commands, Nemes
         }
 
         var revocation =
-            cluster.Format == CodecContext.LatestFormat && revoked is null && Happens(Troubles.Operators, 0.15)
+            ServiceFormat.Of(cluster.Format).IsVerifying && revoked is null && Happens(Troubles.Operators, 0.15)
                 ? RevokeAsync()
                 : Task.CompletedTask;
         var interruption = Happens(Troubles.Operators, 0.2) ? Dice.Between(Moment, Interlude) : (TimeSpan?)null;
@@ -118,7 +118,7 @@ internal sealed class Changes(Cluster cluster, SimulatedOperator commands, Nemes
         }
 
         lost.Clear();
-        if (cluster.Format < CodecContext.LatestFormat && Dice.Chance(0.4))
+        if (cluster.Format < ServiceFormat.Latest && Dice.Chance(0.4))
         {
             await cluster.RaiseFormatAsync();
         }

@@ -25,7 +25,7 @@ internal sealed class Cluster
         (World, Setting, Troubles, Dice) = (world, setting, troubles, world.Dice.Other(2));
         Keys = Path.Combine(world.Root, "keys");
         limits = new() { LogBytes = Simulated.Limit("log", new HostLimits().LogBytes, 8 << 10) };
-        Format = Has(Troubles.OldFormat) ? ServiceHeader.SessionFormat : CodecContext.LatestFormat;
+        Format = Has(Troubles.OldFormat) ? ServiceFormat.Sessions : ServiceFormat.Latest;
         Deal(setting.Protocol ?? (Dice.Chance(0.5) ? ReplicationProtocol.Raft : ReplicationProtocol.Pbft));
         Epochs = new(world, Chain.Load(Path.Combine(Keys, "c1"))!.First);
         Calls = new(world, Lineage);
@@ -101,14 +101,12 @@ internal sealed class Cluster
     {
         // Before format 4 all callers share one table of sessions, and a shrunk one may evict the operator's at once.
         const int MaxAttempts = 20;
-        for (var attempt = 1; Format < CodecContext.LatestFormat; attempt++)
+        for (var attempt = 1; Format < ServiceFormat.Latest; attempt++)
         {
             try
             {
-                await OperateAsync(client =>
-                    client.RaiseFormatAsync(CodecContext.LatestFormat, isForced: false, default)
-                );
-                Format = CodecContext.LatestFormat;
+                await OperateAsync(client => client.RaiseFormatAsync(ServiceFormat.Latest, isForced: false, default));
+                Format = ServiceFormat.Latest;
             }
             catch (OutcomeUnknownException e) when (e.HasLostSession && attempt < MaxAttempts)
             {

@@ -131,7 +131,7 @@ internal sealed class Scenario(Cluster cluster)
             await changes.RepairAsync();
         }
 
-        if (cluster.Format < CodecContext.LatestFormat)
+        if (cluster.Format < ServiceFormat.Latest)
         {
             await cluster.RaiseFormatAsync();
         }

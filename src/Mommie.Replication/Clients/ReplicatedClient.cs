@@ -46,7 +46,7 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(options);
 
         // In this context the default codec inspects its type at once, and so fails now if the application was trimmed.
-        using var scope = new CodecContext(CodecContext.LatestFormat) { Verified = _ => { } }.Enter();
+        using var scope = new CodecContext(ServiceFormat.Latest) { Verified = _ => { } }.Enter();
         (commands, results) = (
             JsonCodec<TCommand>.For(Usage.Command, commandCodec),
             resultCodec ?? Codec.Json<TResult>()
@@ -111,15 +111,15 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
             ).NoContext();
             if (answer.Status == AnswerStatus.Outdated && (isQuery || context.IsLegacy))
             {
-                (format, isQuery) = (isQuery ? format : ContextOf(CodecContext.LatestFormat), false);
+                (format, isQuery) = (isQuery ? format : ContextOf(ServiceFormat.Latest), false);
             }
             else if (
-                context.IsFormat4
+                context.IsVerifying
                 && !wasConfirmed
                 && await LacksFormat4Async(answer, isQuery, cancellation).NoContext()
             )
             {
-                format = ContextOf(CodecContext.ExactFormat);
+                format = ContextOf(ServiceFormat.Exact);
             }
             else
             {
@@ -139,7 +139,7 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
         }
 
         isConfirmed |= isQuery
-            ? await Connection.AskFormatAsync(cancellation).NoContext() == CodecContext.LatestFormat
+            ? await Connection.AskFormatAsync(cancellation).NoContext() == ServiceFormat.Latest
             : answer.Status == AnswerStatus.Ok;
         return isQuery && !isConfirmed;
     }
@@ -164,7 +164,7 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
         }
 
         var actual = await Connection.AskFormatAsync(cancellation).NoContext();
-        isConfirmed |= actual == refusing.Format && refusing.IsFormat4;
+        isConfirmed |= actual == refusing.Format && refusing.IsVerifying;
         return actual == refusing.Format ? null : ContextOf(actual);
     }
 
@@ -181,7 +181,7 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
             (call, refusal) = (
                 new(
                     context.IsLegacy ? CallKind.Command
-                        : context.IsFormat4 ? CallKind.VerifiedCommand
+                        : context.IsVerifying ? CallKind.VerifiedCommand
                         : CallKind.ExactCommand,
                     commands.Encode(command)
                 ),

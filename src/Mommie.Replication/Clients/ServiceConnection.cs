@@ -51,7 +51,7 @@ internal sealed class ServiceConnection : IAsyncDisposable
         {
             keys = ServiceDirectory.Read(options.Keys);
             var names = lanesOf(keys);
-            if (keys.Format >= ServiceHeader.SessionFormat)
+            if (keys.Format >= ServiceFormat.Sessions)
             {
                 throw new SettingException(
                     $"{keys.DirectoryOf(names[0])} lacks {Credential.FileName} or {Chain.FileName}"
@@ -78,7 +78,7 @@ internal sealed class ServiceConnection : IAsyncDisposable
     public SessionClient? Sessions => sessions;
 
     /// <summary>The format in which to send commands first. A service with sessions may still lack it.</summary>
-    public int CodecFormat => sessions is null ? keys!.CodecFormat : CodecContext.LatestFormat;
+    public int CodecFormat => sessions is null ? keys!.CodecFormat : ServiceFormat.Latest;
 
     public int ReplicaCount => sessions?.Chain.Head.Members.Count ?? keys!.Replicas.Count;
 
@@ -113,8 +113,8 @@ internal sealed class ServiceConnection : IAsyncDisposable
     public async Task<int> AskFormatAsync(CancellationToken cancellation) =>
         await SendAsync(Call.Of(CallKind.AskFormat), cancellation).NoContext() switch
         {
-            { Status: AnswerStatus.Rejected } => CodecContext.LegacyFormat,
-            var answer => answer.PayloadOrThrow().IsEmpty ? CodecContext.ExactFormat : CodecContext.LatestFormat,
+            { Status: AnswerStatus.Rejected } => ServiceFormat.Legacy,
+            var answer => answer.PayloadOrThrow().Span is [var format, ..] ? format : ServiceFormat.Exact,
         };
 
     /// <summary>Has a call executed, and returns its answer.</summary>

@@ -6,45 +6,36 @@ namespace Mommie.Replication.Codecs;
 /// </summary>
 internal sealed class CodecContext(int format, Action<string>? warn = null)
 {
-    /// <summary>System.Text.Json's default contract, which omits whatever is not public and settable.</summary>
-    public const int LegacyFormat = 1;
-
-    /// <summary>Stores every field, and guesses which objects are immutable. Service format 3 uses it too.</summary>
-    public const int ExactFormat = 2;
-
-    /// <summary>The format of new services, in which a value is plain or verified.</summary>
-    public const int LatestFormat = 4;
-
     [ThreadStatic]
     private static CodecContext? current;
 
     /// <summary>The context outside any service.</summary>
-    public static CodecContext Latest { get; } = new(LatestFormat);
+    public static CodecContext Latest { get; } = new(ServiceFormat.Latest);
 
     /// <summary>Format 2 for a client that does not know a later one, or whose service does not.</summary>
-    public static CodecContext Exact { get; } = new(ExactFormat);
+    public static CodecContext Exact { get; } = new(ServiceFormat.Exact);
 
     /// <summary>For decoding a command in a service of format 4.</summary>
-    public static CodecContext Input { get; } = new(LatestFormat) { IsInput = true };
+    public static CodecContext Input { get; } = new(ServiceFormat.Verified) { IsInput = true };
 
     /// <summary>The same for the command of a client that writes format 2.</summary>
-    public static CodecContext ExactInput { get; } = new(ExactFormat) { IsInput = true };
+    public static CodecContext ExactInput { get; } = new(ServiceFormat.Exact) { IsInput = true };
 
     /// <summary>The same for format 1.</summary>
     public static CodecContext LegacyInput { get; } =
-        new(LegacyFormat) { Legacy = LegacyJson.Portable, IsInput = true };
+        new(ServiceFormat.Legacy) { Legacy = LegacyJson.Portable, IsInput = true };
 
     /// <summary>Format 1 for a client of a later service, whose replicas must agree in any time zone.</summary>
-    public static CodecContext OfOldClient { get; } = new(LegacyFormat) { Legacy = LegacyJson.Portable };
+    public static CodecContext OfOldClient { get; } = new(ServiceFormat.Legacy) { Legacy = LegacyJson.Portable };
 
     /// <summary>Null unless a replica, a client or a dictionary has entered one.</summary>
     public static CodecContext? Current => current;
 
     public int Format => format;
 
-    public bool IsLegacy => format == LegacyFormat;
+    public bool IsLegacy => format == ServiceFormat.Legacy;
 
-    public bool IsFormat4 => format == LatestFormat;
+    public bool IsVerifying => ServiceFormat.Of(format).IsVerifying;
 
     /// <summary>Whether the bytes to decode come from a caller, even if the application's own codec passes them on.</summary>
     public bool IsInput { get; private init; }
@@ -74,10 +65,6 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
 
     /// <summary>This context once the restore or migration is over.</summary>
     public CodecContext Settled => IsRestoring || IsMigrating ? new(format, warn) { Verified = Verified } : this;
-
-    /// <summary>The format of the pages of a service in a format.</summary>
-    public static int FormatOf(int serviceFormat) =>
-        serviceFormat >= LatestFormat ? LatestFormat : Math.Min(serviceFormat, ExactFormat);
 
     public CodecContext Restoring() => new(format, warn) { Verified = Verified, IsRestoring = true };
 

@@ -29,7 +29,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
     public JsonCodec(Usage usage)
     {
         this.usage = usage;
-        if (CodecContext.Current is { IsFormat4: true, Verified: { } note } && Cost(usage) is { } cost)
+        if (CodecContext.Current is { IsVerifying: true, Verified: { } note } && Cost(usage) is { } cost)
         {
             note(cost);
         }
@@ -66,7 +66,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
     public byte[] Encode(T value)
     {
         var context = CodecContext.Current ?? CodecContext.Latest;
-        if (context.IsFormat4)
+        if (context.IsVerifying)
         {
             return VerifyingJson<T>.Encode(value, usage);
         }
@@ -100,7 +100,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
 
         // System.Text.Json has none of the checks on input, and format 2 fills the fields of F#'s collections.
         return
-            context is { IsInput: true, IsFormat4: false }
+            context is { IsInput: true, IsVerifying: false }
             && (context.IsLegacy || bytes is [LegacyMark, ..] || HasFSharpParts)
             ? VerifyingJson<T>.Decode(VerifyingJson<T>.Encode(value, Usage.Command), Usage.Command)
             : value;
@@ -109,7 +109,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
     private T Decode(ReadOnlySpan<byte> bytes, HeldObjects? held, CodecContext context)
     {
         context.Migrated += context.IsMigrating ? 1 : 0;
-        if (context.IsLegacy || context.OldFormat == CodecContext.LegacyFormat)
+        if (context.IsLegacy || context.OldFormat == ServiceFormat.Legacy)
         {
             return usage == Usage.State && bytes is [ExactMark, ..] ? DecodeExact(bytes[1..], usage)
                 : context.IsMigrating ? Migrate(bytes)
@@ -122,7 +122,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
             : context.IsRestoring || context.IsMigrating ? Usage.Value
             : usage;
         return context.IsMigrating ? MigrateExact(bytes, use)
-            : context.IsFormat4 ? DecodeLatest(bytes, use, held)
+            : context.IsVerifying ? DecodeLatest(bytes, use, held)
             : DecodeExact(bytes, use, context.IsInput);
     }
 

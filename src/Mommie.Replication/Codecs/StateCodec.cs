@@ -9,9 +9,9 @@ internal sealed class StateCodec<T>(object machine)
     private InitialContents? initial;
 
     /// <summary>Whether some states of this type are refused, or have to be verified.</summary>
-    public static bool NeedsCheck => IsFormat4 ? !VerifyingJson<T>.Shape.IsTotal : JsonCodec<T>.MayRefuse;
+    public static bool NeedsCheck => IsVerifying ? !VerifyingJson<T>.Shape.IsTotal : JsonCodec<T>.MayRefuse;
 
-    private static bool IsFormat4 => (CodecContext.Current ?? CodecContext.Latest).IsFormat4;
+    private static bool IsVerifying => (CodecContext.Current ?? CodecContext.Latest).IsVerifying;
 
     private HeldObjects Held
     {
@@ -29,7 +29,7 @@ internal sealed class StateCodec<T>(object machine)
     /// </summary>
     public static T Detached(T state)
     {
-        if (!IsFormat4)
+        if (!IsVerifying)
         {
             return state;
         }
@@ -55,7 +55,7 @@ internal sealed class StateCodec<T>(object machine)
     }
 
     public byte[] Encode(T state) =>
-        IsFormat4 ? VerifyingJson<T>.Encode(state, Usage.State, Held) : codec.Encode(state);
+        IsVerifying ? VerifyingJson<T>.Encode(state, Usage.State, Held) : codec.Encode(state);
 
     /// <summary>Decodes the state that replaces the present one.</summary>
     public T Decode(ReadOnlySpan<byte> bytes, T present)
@@ -65,7 +65,7 @@ internal sealed class StateCodec<T>(object machine)
             return Detached(codec.Decode(bytes));
         }
 
-        var held = IsFormat4 ? Held : null;
+        var held = IsVerifying ? Held : null;
         if (held is not null)
         {
             initial!.Reset(present);
@@ -77,7 +77,7 @@ internal sealed class StateCodec<T>(object machine)
     /// <inheritdoc cref="VerifyingJson{T}.Settle"/>
     public byte[]? Check(ref T state)
     {
-        if (IsFormat4)
+        if (IsVerifying)
         {
             return VerifyingJson<T>.Settle(ref state, Held);
         }

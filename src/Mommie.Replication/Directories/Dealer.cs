@@ -16,7 +16,7 @@ internal static class Dealer
 {
     /// <summary>If some host would get no lane, one failure could cut all callers off, so the service starts in format 2.</summary>
     public static bool HasTooFewClients(Plan plan) =>
-        plan.ServiceFormat >= ServiceHeader.SessionFormat
+        plan.ServiceFormat >= ServiceFormat.Sessions
         && ServiceProtocol.Clients(plan).Count < ServiceProtocol.Replicas(plan).Count;
 
     /// <param name="plan">The plan.</param>
@@ -27,9 +27,8 @@ internal static class Dealer
     /// </param>
     /// <returns>Null, or why nothing was made.</returns>
     public static string? Create(Plan plan, string directory, bool isHosted) =>
-        plan.ServiceFormat is not >= ServiceHeader.SessionFormat ? KeyDirectories.Create(plan, directory)
-        : HasTooFewClients(plan)
-            ? KeyDirectories.Create(plan with { ServiceFormat = CodecContext.ExactFormat }, directory)
+        plan.ServiceFormat is not >= ServiceFormat.Sessions ? KeyDirectories.Create(plan, directory)
+        : HasTooFewClients(plan) ? KeyDirectories.Create(plan with { ServiceFormat = ServiceFormat.Exact }, directory)
         : KeyDirectories.CreateWith(
             plan,
             directory,

@@ -24,13 +24,13 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
 
     /// <summary>The service format in which the epoch began.</summary>
     public int Format =>
-        (Plan.ServiceFormat ?? CodecContext.LegacyFormat) is <= CodecContext.LatestFormat and var format
+        (Plan.ServiceFormat ?? ServiceFormat.Legacy) is <= ServiceFormat.Latest and var format
             ? format
             : throw new SettingException($"the keys in {Root} are for a newer version of Mommie.Replication");
 
     private bool IsSuccessor { get; } = File.Exists(Path.Combine(Root, HostDirectory.ProposalFile));
 
-    public int CodecFormat => CodecContext.FormatOf(Format);
+    public int CodecFormat => ServiceFormat.Of(Format).Encoding;
 
     public IReadOnlyList<string> AllClients => ServiceProtocol.Clients(Plan);
 
@@ -135,7 +135,7 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
 
     /// <summary>The largest op. From format 3 on, one may hold a whole envelope; after a handover, the largest page of a state.</summary>
     public int MaxOpBytes(HostLimits limits) =>
-        Format < ServiceHeader.SessionFormat
+        Format < ServiceFormat.Sessions
             ? limits.CallBytes
             : (IsSuccessor ? Page.MaxLength : CallLimits.EnvelopeBytes(limits)) + (64 << 10);
 

@@ -23,7 +23,7 @@ public static class ServiceKeys
     /// </param>
     /// <exception cref="SettingException">An address is invalid, or the directory is in use or cannot be written.</exception>
     public static void Create(string directory, ReplicationProtocol protocol, params IReadOnlyList<string> addresses) =>
-        Create(directory, protocol, addresses, CodecContext.LatestFormat);
+        Create(directory, protocol, addresses, ServiceFormat.Latest);
 
     /// <summary>The same in any service format.</summary>
     internal static void Create(

@@ -16,12 +16,12 @@ internal sealed record BackupHeader(
     int Version,
     bool IsFinal,
     long Length,
-    int Format = CodecContext.LegacyFormat,
+    int Format = ServiceFormat.Legacy,
     bool IsRescue = false
 )
 {
     /// <summary>The format of its file: 1, which the first release reads, unless the last two fields are needed.</summary>
-    public byte FileFormat => Format == CodecContext.LegacyFormat && !IsRescue ? (byte)1 : (byte)2;
+    public byte FileFormat => Format == ServiceFormat.Legacy && !IsRescue ? (byte)1 : (byte)2;
 
     public static int SizeIn(byte fileFormat) =>
         sizeof(long) + sizeof(int) + 1 + sizeof(long) + (fileFormat == 1 ? 0 : 2);
@@ -42,7 +42,7 @@ internal sealed record BackupHeader(
                 Format = cursor.ReadByte(),
                 IsRescue = cursor.ReadByte() != 0,
             };
-        return header.Format <= CodecContext.LatestFormat
+        return header.Format <= ServiceFormat.Latest
             ? header
             : throw new InvalidDataException(
                 $"it has service format {header.Format}, which is newer than this version of MOMMIE"

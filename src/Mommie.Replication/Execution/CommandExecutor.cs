@@ -57,7 +57,7 @@ internal sealed class CommandExecutor<TCommand, TResult>(
         catch (Exception e)
         {
             // A caller chooses the bytes, and so any exception that the application's codec can throw.
-            var isInput = status == AnswerStatus.Rejected && CodecContext.Current is { IsFormat4: true };
+            var isInput = status == AnswerStatus.Rejected && CodecContext.Current is { IsVerifying: true };
             if (!isQuery && (isInput ? LocalFaults.Includes(e) : MachineFaults.Includes(e)))
             {
                 throw;
@@ -71,10 +71,10 @@ internal sealed class CommandExecutor<TCommand, TResult>(
     private static CodecContext? FormatOf(Call call, bool isInput) =>
         (call.Kind, CodecContext.Current) switch
         {
-            (CallKind.Command, { IsFormat4: true }) when isInput => CodecContext.LegacyInput,
+            (CallKind.Command, { IsVerifying: true }) when isInput => CodecContext.LegacyInput,
             (CallKind.Command, { IsLegacy: false }) => CodecContext.OfOldClient,
-            (CallKind.ExactCommand, { IsFormat4: true }) => isInput ? CodecContext.ExactInput : CodecContext.Exact,
-            (_, { IsFormat4: true }) when isInput => CodecContext.Input,
+            (CallKind.ExactCommand, { IsVerifying: true }) => isInput ? CodecContext.ExactInput : CodecContext.Exact,
+            (_, { IsVerifying: true }) when isInput => CodecContext.Input,
             _ => null,
         };
 

@@ -25,7 +25,7 @@ internal static class MachineFaults
 
             // Applications also throw these as their own verdicts.
             UnauthorizedAccessException or TimeoutException or OperationCanceledException => CodecContext.Current
-                is { IsFormat4: true }
+                is { IsVerifying: true }
                 ? IsFromSystem(e)
                 : !IsFromApplication(e),
             AggregateException all => all.InnerExceptions.Any(Includes),

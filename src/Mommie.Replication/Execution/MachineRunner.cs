@@ -65,7 +65,7 @@ internal sealed class MachineRunner
         {
             return new(Snapshot(), IsJournal: false);
         }
-        catch (Exception e) when (context.IsFormat4)
+        catch (Exception e) when (context.IsVerifying)
         {
             using var scope = Enter();
             var isNew = !journal!.IsStandingIn;
@@ -96,7 +96,7 @@ internal sealed class MachineRunner
         }
 
         Restore(snapshot.Pages, context.Restoring());
-        if (context.IsFormat4)
+        if (context.IsVerifying)
         {
             journal!.Rebase(snapshot.Pages);
         }
@@ -133,7 +133,7 @@ internal sealed class MachineRunner
             journal = NewJournal();
             UseVersion(Version);
             var raised = Snapshot();
-            if (context.IsFormat4)
+            if (context.IsVerifying)
             {
                 // Also shows that the new pages can be read, while the old ones are still at hand.
                 Restore(new(raised, IsJournal: false), target, Version);
@@ -163,7 +163,7 @@ internal sealed class MachineRunner
     private CommandJournal? NewJournal() =>
         IsLegacy ? null
         : machine.Checked is { } state ? new(machine, state)
-        : context.IsFormat4 ? new(machine, null)
+        : context.IsVerifying ? new(machine, null)
         : null;
 
     private void Restore(IReadOnlyList<Page> pages, CodecContext restoring)

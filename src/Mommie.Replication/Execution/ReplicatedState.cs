@@ -64,10 +64,10 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     // While an epoch is staging, its machine holds at most a rehearsal, in which replicas differ.
     public int Format =>
         Epoch is null ? machine.Format
-        : Epoch.Staged is null ? Math.Max(machine.Format, ServiceHeader.SessionFormat)
-        : ServiceHeader.SessionFormat;
+        : Epoch.Staged is null ? Math.Max(machine.Format, ServiceFormat.Sessions)
+        : ServiceFormat.Sessions;
 
-    private bool IsVerifying => machine.Format == CodecContext.LatestFormat;
+    private bool IsVerifying => ServiceFormat.Of(machine.Format).IsVerifying;
 
     bool IPortableState.NeedsUnanimity => Sessions.IsFormat4;
 
@@ -78,7 +78,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         if (record?.Phase == Phase.Serving)
         {
             Sessions.Callers = Sessions.Callers.With(record.Own.Configuration.Callers);
-            RaiseSessions(hasOldCallers: formatOfKeys < CodecContext.LatestFormat);
+            RaiseSessions(hasOldCallers: !ServiceFormat.Of(formatOfKeys).IsVerifying);
         }
     }
 
@@ -333,13 +333,13 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         {
             (CallKind.Ping, _) => Answer.Ok(),
             (CallKind.Upgrade, [var target]) => Upgrade(target),
-            (CallKind.RaiseFormat, [CodecContext.ExactFormat]) => Attempt(
+            (CallKind.RaiseFormat, [ServiceFormat.Exact]) => Attempt(
                 "the format stays 1",
-                () => RaiseFormat(CodecContext.ExactFormat)
+                () => RaiseFormat(ServiceFormat.Exact)
             ),
-            (CallKind.RaiseFormat, [CodecContext.LatestFormat]) when Epoch is not null => Attempt(
+            (CallKind.RaiseFormat, [ServiceFormat.Verified]) when Epoch is not null => Attempt(
                 "the format stays 3",
-                () => RaiseFormat(CodecContext.LatestFormat)
+                () => RaiseFormat(ServiceFormat.Verified)
             ),
             (CallKind.Adopt, _) when Epoch is null => Attempt($"the format stays {Format}", () => Adopt(call)),
             (CallKind.BeginBackup, [var isFinal]) => Attempt("there is no snapshot", () => BeginBackup(isFinal != 0)),
@@ -407,7 +407,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         var first = ServiceJson.Read<Epoch>(call.Payload.Span);
         if (machine.IsLegacy)
         {
-            machine.RaiseFormat(CodecContext.ExactFormat);
+            machine.RaiseFormat(ServiceFormat.Exact);
         }
 
         Begin(EpochRecord.Initial(first, null));

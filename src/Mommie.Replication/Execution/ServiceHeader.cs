@@ -21,27 +21,22 @@ internal sealed record ServiceSnapshot(
     public static ServiceSnapshot Split(PagedValue snapshot) =>
         Pages.Split(snapshot.Pages) switch
         {
-            [
-                [
-                    {
-                        Bytes.Span: [
-                            CodecContext.LegacyFormat
-                            or CodecContext.ExactFormat
-                            or CodecContext.LatestFormat,
-                            ..,
-                        ]
-                    } first,
-                ],
-                var machine,
-                var backup,
-            ] => new(ServiceHeader.Read(first), machine, backup, null, []),
-            [
-                [{ Bytes.Span: [ServiceHeader.SessionFormat or CodecContext.LatestFormat, ..] } first],
-                var machine,
-                var backup,
-                var sessions,
-                var epoch,
-            ] => new(ServiceHeader.Read(first), machine, backup, sessions, epoch),
+            [[{ Bytes.Span: [var format, ..] } first], var machine, var backup]
+                when ServiceFormat.Of(format) is { IsKnown: true, Number: not ServiceFormat.Sessions } => new(
+                ServiceHeader.Read(first),
+                machine,
+                backup,
+                null,
+                []
+            ),
+            [[{ Bytes.Span: [var format, ..] } first], var machine, var backup, var sessions, var epoch]
+                when ServiceFormat.Of(format) is { IsKnown: true, HasSessions: true } => new(
+                ServiceHeader.Read(first),
+                machine,
+                backup,
+                sessions,
+                epoch
+            ),
             _ => throw new InvalidDataException("the snapshot was not written by this version of Mommie.Replication"),
         };
 
@@ -61,11 +56,8 @@ internal sealed record ServiceSnapshot(
 /// <param name="PinnedAt">The position of the backup in progress; 0 if there is none.</param>
 internal sealed record ServiceHeader(int Format, long Position, int Version, bool IsClosed, long PinnedAt)
 {
-    /// <summary>The encoding of format 2, with sessions and handovers.</summary>
-    public const int SessionFormat = 3;
-
     /// <summary>The format in which the state machine's pages are encoded.</summary>
-    public int CodecFormat => CodecContext.FormatOf(Format);
+    public int CodecFormat => ServiceFormat.Of(Format).Encoding;
 
     /// <summary>Whether a <see cref="CommandJournal"/> stands in for the state machine's pages; only in format 4.</summary>
     public bool IsJournal { get; init; }

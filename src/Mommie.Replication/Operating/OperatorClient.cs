@@ -24,16 +24,16 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
         await PingAsync(cancellation).NoContext();
         var step = (format, Connection.Sessions) switch
         {
-            (CodecContext.LatestFormat, null) => throw new ReconfigurationException(
+            (> ServiceFormat.Sessions, null) => throw new ReconfigurationException(
                 "the service has no sessions yet: run `mommie upgrade --service-format 3` first"
             ),
-            (ServiceHeader.SessionFormat, null) => Adoption.RunAsync(
+            (ServiceFormat.Sessions, null) => Adoption.RunAsync(
                 Connection,
                 ServiceDirectory.Read(options.Keys),
                 isForced,
                 cancellation
             ),
-            (CodecContext.LatestFormat, _) or (_, null) => Connection.CallAsync(
+            (> ServiceFormat.Sessions, _) or (_, null) => Connection.CallAsync(
                 Call.Of(CallKind.RaiseFormat, format),
                 cancellation
             ),
@@ -44,15 +44,9 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
 
     /// <summary>The service's format; null if it is below 3.</summary>
     public async Task<int?> FormatAsync(CancellationToken cancellation) =>
-        Connection.Sessions is null ? null
-        : ServiceJson
-            .Read<HandoverProgress>(
-                (await Connection.CallAsync(Call.Of(CallKind.Describe), cancellation).NoContext()).Span
-            )
-            .Revoked
-            is null
-            ? ServiceHeader.SessionFormat
-        : CodecContext.LatestFormat;
+        Connection.Sessions is null
+            ? null
+            : Math.Max(ServiceFormat.Sessions, await Connection.AskFormatAsync(cancellation).NoContext());
 
     /// <exception cref="TimeoutException">The service does not answer.</exception>
     public async Task PingAsync(CancellationToken cancellation)

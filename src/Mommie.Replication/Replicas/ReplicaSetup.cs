@@ -60,7 +60,7 @@ internal static class ReplicaSetup
             throw new SettingException($"{reason}, so it does not start. {FixFor(files)}");
         }
 
-        files.Install(state.Machine.LatestVersion, CodecContext.LatestFormat);
+        files.Install(state.Machine.LatestVersion, ServiceFormat.Latest);
         state.Skipped = files.Skipped;
         if (setup.Plan.Backup is { } hash)
         {

@@ -14,18 +14,27 @@ internal sealed record EpochView(
     PagedValue? Pinned,
     StagedState? Staged,
     CallerRegistry Callers,
-    bool IsFormat4
+    bool IsFormat4,
+    int Format
 )
 {
     public static EpochView? Of(ReplicatedState state) =>
         state.Epoch is { } epoch
-            ? new(epoch.Record, epoch.Pinned, epoch.Staged, state.Sessions.Callers, state.Sessions.IsFormat4)
+            ? new(
+                epoch.Record,
+                epoch.Pinned,
+                epoch.Staged,
+                state.Sessions.Callers,
+                state.Sessions.IsFormat4,
+                state.Format
+            )
             : null;
 
     public bool IsSameAs(EpochView? other) =>
         ReferenceEquals(Record, other?.Record)
         && ReferenceEquals(Callers, other.Callers)
-        && IsFormat4 == other.IsFormat4;
+        && IsFormat4 == other.IsFormat4
+        && Format == other.Format;
 
     /// <inheritdoc cref="CallerRegistry.KeyOf"/>
     public byte[]? KeyOf(string caller) => Callers.KeyOf(caller, Record.Own.Configuration);

@@ -145,7 +145,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     // Keys are found by their bytes, so after a change of their type every lookup would miss. All scalars change alike.
     private void AdaptKeys(IReadOnlyList<Page> pages)
     {
-        var areAlike = !context.IsFormat4 || Scalars.Contains(typeof(TKey));
+        var areAlike = !context.IsVerifying || Scalars.Contains(typeof(TKey));
         try
         {
             if (
@@ -156,13 +156,13 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
                 return;
             }
 
-            if (context.IsFormat4)
+            if (context.IsVerifying)
             {
                 Rewrite(pages, Rekeyed);
                 return;
             }
         }
-        catch (UnsupportedValueException) when (!context.IsFormat4) { }
+        catch (UnsupportedValueException) when (!context.IsVerifying) { }
 
         context.Warn?.Invoke($"the stored keys of a PagedDictionary, whose type {typeof(TKey).Name} has changed");
     }
@@ -211,7 +211,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         if (
             CodecContext.Current is { IsMigrating: false, IsRestoring: false } current
             && current != context
-            && !(current.IsForCall && context.IsFormat4)
+            && !(current.IsForCall && context.IsVerifying)
         )
         {
             context = current;

@@ -136,7 +136,7 @@ public sealed class CommandFuzzTests
     {
         using var scope = format.Enter();
         return new(
-            format.IsFormat4 ? CallKind.VerifiedCommand : CallKind.ExactCommand,
+            format.IsVerifying ? CallKind.VerifiedCommand : CallKind.ExactCommand,
             new JsonCodec<Order>(Usage.Command).Encode(order)
         );
     }

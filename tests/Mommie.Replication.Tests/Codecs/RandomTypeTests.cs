@@ -18,8 +18,8 @@ public sealed class RandomTypeTests
         BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
     [Theory]
-    [InlineData(CodecContext.ExactFormat)]
-    [InlineData(CodecContext.LatestFormat)]
+    [InlineData(ServiceFormat.Exact)]
+    [InlineData(ServiceFormat.Latest)]
     public void Each_value_comes_back_field_by_field_with_equal_pages_or_is_refused_in_time(int format)
     {
         using var scope = new CodecContext(format).Enter();
@@ -74,7 +74,7 @@ public sealed class RandomTypeTests
 
             // A caller may not choose a class of the application as a comparer.
             var commands = new JsonCodec<T>(Usage.Command);
-            if (CodecContext.Current!.IsFormat4 && expected.Contains("Descending", StringComparison.Ordinal))
+            if (CodecContext.Current!.IsVerifying && expected.Contains("Descending", StringComparison.Ordinal))
             {
                 Assert.Contains(
                     "comparer",

@@ -37,7 +37,7 @@ public sealed class RestoreCommutesTests
     public void A_restored_replica_behaves_as_one_that_never_stopped()
     {
         var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(1, 40));
-        var all = Enumerable.Range(first, count).SelectMany(seed => Run(seed, CodecContext.LatestFormat)).ToList();
+        var all = Enumerable.Range(first, count).SelectMany(seed => Run(seed, ServiceFormat.Latest)).ToList();
         var faults = all.Where(trial => trial.Outcome is not (Accepted or Refused)).ToList();
         Assert.True(faults.Count == 0, string.Join('\n', faults));
         var accepted = all.Count(trial => trial.Outcome == Accepted);
@@ -55,7 +55,7 @@ public sealed class RestoreCommutesTests
         TestTier.SkipUnlessLong("it compiles 300 machines");
         var faults = Enumerable
             .Range(1, 6)
-            .SelectMany(seed => Run(seed, CodecContext.ExactFormat))
+            .SelectMany(seed => Run(seed, ServiceFormat.Exact))
             .Where(t => t.Outcome is not (Accepted or Refused))
             .ToList();
         TestContext.Current.TestOutputHelper?.WriteLine(string.Join('\n', faults));

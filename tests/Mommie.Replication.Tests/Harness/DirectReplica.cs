@@ -14,7 +14,7 @@ internal static class DirectReplica
     public static ReplicatedState Of<TCommand, TResult>(
         Func<IStateMachine<TCommand, TResult>> create,
         TestLog log,
-        int format = CodecContext.LatestFormat
+        int format = ServiceFormat.Latest
     ) =>
         new(
             new(() => new CommandExecutor<TCommand, TResult>(create(), null, null, "r1", log), format, "r1", log),
@@ -27,8 +27,8 @@ internal static class DirectReplica
     public static CallKind KindOfCommands(ReplicatedState replica) =>
         replica.Machine.Format switch
         {
-            CodecContext.LegacyFormat => CallKind.Command,
-            CodecContext.ExactFormat => CallKind.ExactCommand,
+            ServiceFormat.Legacy => CallKind.Command,
+            ServiceFormat.Exact => CallKind.ExactCommand,
             _ => CallKind.VerifiedCommand,
         };
 

@@ -27,11 +27,11 @@ internal sealed class DirectEpoch
     private long operatorSequence;
 
     public DirectEpoch(DirectEpoch? predecessor = null, long serial = 1, params Caller[] callers)
-        : this(maxByzantine: 1, CodecContext.LatestFormat, predecessor, serial, callers) { }
+        : this(maxByzantine: 1, ServiceFormat.Latest, predecessor, serial, callers) { }
 
     public DirectEpoch(
         int maxByzantine,
-        int format = CodecContext.LatestFormat,
+        int format = ServiceFormat.Latest,
         DirectEpoch? predecessor = null,
         long serial = 1,
         params Caller[] callers

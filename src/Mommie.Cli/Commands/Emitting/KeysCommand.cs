@@ -104,7 +104,7 @@ internal static class KeysCommand
         {
             plan =
                 restore?.Apply(plan)
-                ?? (ServiceProtocol.Runs(plan) ? plan with { ServiceFormat = CodecContext.LatestFormat } : plan);
+                ?? (ServiceProtocol.Runs(plan) ? plan with { ServiceFormat = ServiceFormat.Latest } : plan);
             warnings.AddRange(HostingWarnings(plan, directory, isHosted));
             if (Dealer.Create(plan with { Limits = request.LimitsOver(null) }, directory, isHosted) is { } refusal)
                 throw Refused(directory, refusal);

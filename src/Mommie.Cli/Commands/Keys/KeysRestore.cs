@@ -59,9 +59,7 @@ internal sealed record KeysRestore(string File, string Hash, BackupHeader Header
             {
                 Backup = Hash,
                 ServiceFormat =
-                    Header.Format == CodecContext.LegacyFormat
-                        ? null
-                        : Math.Max(Header.Format, ServiceHeader.SessionFormat),
+                    Header.Format == ServiceFormat.Legacy ? null : Math.Max(Header.Format, ServiceFormat.Sessions),
             };
         }
         catch (SettingException e)

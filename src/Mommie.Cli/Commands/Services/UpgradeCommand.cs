@@ -78,15 +78,15 @@ internal static class UpgradeCommand
     private static void Validate(string root, Step step, bool isForced)
     {
         var (kind, target) = (step.Kind, step.Target);
-        if (kind == "format" && target is < CodecContext.ExactFormat or > CodecContext.LatestFormat)
+        if (kind == "format" && target is < ServiceFormat.Exact or > ServiceFormat.Latest)
             throw new InputException(
                 "MOM8001",
                 "",
                 $"a service cannot move to format {target}",
-                $"The latest format is {CodecContext.LatestFormat}."
+                $"The latest format is {ServiceFormat.Latest}."
             );
         // For format 3 the replicas themselves are asked.
-        var replicas = isForced || (kind, target) is ("format", ServiceHeader.SessionFormat) ? [] : ReplicasOf(root);
+        var replicas = isForced || (kind, target) is ("format", ServiceFormat.Sessions) ? [] : ReplicasOf(root);
         var installed = replicas.ToLookup(name =>
             step.Installed(new(PlanFiles.Current(Path.Combine(root, name)))) is { } latest
                 ? latest >= target

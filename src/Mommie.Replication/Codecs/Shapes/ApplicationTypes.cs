@@ -52,7 +52,7 @@ internal static class ApplicationTypes
     public static IEnumerable<Type> Subtypes(Type declared, ShapeSet shapes) =>
         Candidates(declared, shapes)
             .Where(type => !type.IsAbstract && !type.IsByRefLike)
-            .Where(type => shapes.IsFormat4 ? !TypeNames.IsGenerated(type) : !type.Name.StartsWith('<'))
+            .Where(type => shapes.IsVerifying ? !TypeNames.IsGenerated(type) : !type.Name.StartsWith('<'))
             .SelectMany(type => Instances(type, declared))
             .Where(type => type != declared)
             .Distinct();
@@ -60,7 +60,7 @@ internal static class ApplicationTypes
     // A variable of a framework class is not visited unless it has subclasses, so format 4 must know those of any library.
     private static IEnumerable<Type> Candidates(Type declared, ShapeSet shapes) =>
         ComparerNames.ComparedBy(declared) is not null ? All().Where(shapes.Sees).SelectMany(TypesIn)
-        : shapes.IsFormat4 && declared.IsClass && IsFramework(declared)
+        : shapes.IsVerifying && declared.IsClass && IsFramework(declared)
             ? All()
                 .Where(shapes.Sees)
                 .SelectMany(assembly => ContentsOf(assembly).Derived.Value[TypeNames.DefinitionOf(declared)])

@@ -100,15 +100,15 @@ internal static class Scalars
     public static bool Contains(Type type) => type.IsEnum || Custom.ContainsKey(type) || Converted.Contains(type);
 
     /// <summary>Null if the type is no scalar.</summary>
-    public static Shape? Find(Type type, bool isFormat4) =>
-        (isFormat4 ? SinceFormat4.GetValueOrDefault(type) : null)
+    public static Shape? Find(Type type, bool isVerifying) =>
+        (isVerifying ? SinceFormat4.GetValueOrDefault(type) : null)
         ?? Custom.GetValueOrDefault(type)
         ?? (
             Contains(type)
                 ? ShapeSet.Create(
                     typeof(ConvertedShape<>),
                     [type],
-                    isFormat4 && HasOwnConverter(type) ? Audits.ConvertedEnum : null
+                    isVerifying && HasOwnConverter(type) ? Audits.ConvertedEnum : null
                 )
                 : null
         );
@@ -297,7 +297,7 @@ internal sealed class NullableShape<T>(ShapeSet shapes) : Shape<T?>
         {
             if (
                 typeof(T) == typeof(JsonElement)
-                && shapes.IsFormat4
+                && shapes.IsVerifying
                 && present is JsonElement { ValueKind: JsonValueKind.Null }
             )
             {

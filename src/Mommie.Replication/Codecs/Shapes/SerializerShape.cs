@@ -16,7 +16,7 @@ internal sealed class SerializerShape<T>(ShapeSet shapes, LegacyJson serializer,
     public override IEnumerable<Shape> Parts => fallback is null ? [] : [fallback.Value];
 
     // A converter may copy an object that the rest of the document shares.
-    public override Audit? Audit => shapes.IsFormat4 && fallback?.Value.IsImmutable != true ? Serialized : null;
+    public override Audit? Audit => shapes.IsVerifying && fallback?.Value.IsImmutable != true ? Serialized : null;
 
     public override bool NeedsVisit => fallback is null || base.NeedsVisit;
 

@@ -14,15 +14,15 @@ internal sealed class ShapeSet
     private readonly ConcurrentDictionary<Type, Shape> variables = new();
     private readonly ConcurrentDictionary<Type, Shape> instances = new();
 
-    private ShapeSet(bool isFormat4, AssemblyLoadContext home)
+    private ShapeSet(bool isVerifying, AssemblyLoadContext home)
     {
-        (IsFormat4, Home) = (isFormat4, home);
+        (IsVerifying, Home) = (isVerifying, home);
         (Collections, Statics, Generics) = (new(this), new(this), new(this));
     }
 
-    public static ShapeSet Format2 { get; } = new(isFormat4: false, AssemblyLoadContext.Default);
+    public static ShapeSet Format2 { get; } = new(isVerifying: false, AssemblyLoadContext.Default);
 
-    public bool IsFormat4 { get; }
+    public bool IsVerifying { get; }
 
     public AssemblyLoadContext Home { get; }
 
@@ -40,7 +40,7 @@ internal sealed class ShapeSet
                 .Select(type => AssemblyLoadContext.GetLoadContext(type.Assembly))
                 .FirstOrDefault(context => context != AssemblyLoadContext.Default)
                 ?? AssemblyLoadContext.Default,
-            home => new(isFormat4: true, home)
+            home => new(isVerifying: true, home)
         );
 
     /// <summary>Whether its variables may hold the classes of an assembly.</summary>
@@ -71,7 +71,7 @@ internal sealed class ShapeSet
 
     /// <summary>The shape of a variable of a reference type, whatever else is known about that.</summary>
     public Shape OfReference(Type declared) =>
-        Create(IsFormat4 ? typeof(SharedReferenceShape<>) : typeof(ReferenceShape<>), [declared], this);
+        Create(IsVerifying ? typeof(SharedReferenceShape<>) : typeof(ReferenceShape<>), [declared], this);
 
     /// <exception cref="PlatformNotSupportedException">The application was trimmed.</exception>
     public static Shape Create(Type definition, Type[] typeArguments, params object?[] arguments) =>
@@ -81,7 +81,7 @@ internal sealed class ShapeSet
         Nullable.GetUnderlyingType(declared) is { } underlying ? Create(typeof(NullableShape<>), [underlying], this)
         : declared.IsValueType ? OfInstance(declared)
         : ComparerNames.ComparedBy(declared) is { } item ? Create(typeof(ComparerShape<,>), [declared, item], this)
-        : Scalars.Find(declared, IsFormat4) is { HasIdentity: false } scalar
+        : Scalars.Find(declared, IsVerifying) is { HasIdentity: false } scalar
             ? Create(typeof(OptionalShape<>), [declared], scalar)
         : OfReference(declared);
 
@@ -95,7 +95,7 @@ internal sealed class ShapeSet
             : Unconverted(type);
 
     private Shape Unconverted(Type type) =>
-        Scalars.Find(type, IsFormat4)
+        Scalars.Find(type, IsVerifying)
         ?? Collections.Find(type)
         ?? (
             TypeTraits.IsForeign(type) ? Serialized(type, LegacyJson.Portable, null)

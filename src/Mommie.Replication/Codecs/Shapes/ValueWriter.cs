@@ -254,7 +254,7 @@ internal sealed class ValueWriter
             keys[i] = new(
                 writer.Finish(),
                 identity(items[i]) is { } o ? offsets.GetValueOrDefault(o, -1) : -1,
-                Coding.Shapes.IsFormat4 ? i : 0
+                Coding.Shapes.IsVerifying ? i : 0
             );
         }
 
@@ -292,7 +292,7 @@ internal sealed class ValueWriter
             shape.Write(writer, value);
         }
         catch (Exception e)
-            when (coding.Shapes.IsFormat4
+            when (coding.Shapes.IsVerifying
                 && e
                     is not (
                         UnsupportedValueException

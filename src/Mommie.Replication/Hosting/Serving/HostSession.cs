@@ -203,7 +203,7 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
             figures.Position,
             figures.Peers,
             ServiceClock.Local,
-            view.IsFormat4 ? CodecContext.LatestFormat : ServiceHeader.SessionFormat,
+            view.Format,
             figures.StateBytes - (view.Pinned?.Length ?? 0),
             host.FreeBytes,
             [.. view.Callers.Keys.Keys],

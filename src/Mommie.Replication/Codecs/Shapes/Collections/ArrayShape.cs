@@ -23,7 +23,8 @@ internal sealed class ArrayShape<T>(ShapeSet shapes) : Shape<T[]>
     public override T[] Read(ref Utf8JsonReader json, ValueReader reader)
     {
         // An item may refer to the array, which must then exist already.
-        var array = reader.HasReferences && (IsRecursive || (shapes.IsFormat4 && !IsTotal)) ? new T[Count(json)] : null;
+        var array =
+            reader.HasReferences && (IsRecursive || (shapes.IsVerifying && !IsTotal)) ? new T[Count(json)] : null;
         if (array is not null)
         {
             reader.Register(reader.Start, array);
@@ -34,7 +35,7 @@ internal sealed class ArrayShape<T>(ShapeSet shapes) : Shape<T[]>
         reader.Leave();
 
         // Records that hold the empty array are equal only if it is the same one.
-        if (all.Count == 0 && shapes.IsFormat4)
+        if (all.Count == 0 && shapes.IsVerifying)
         {
             return [];
         }
@@ -63,7 +64,7 @@ internal sealed class MatrixShape<TArray, T>(ShapeSet shapes) : Shape<TArray>
     public override IEnumerable<Shape> Parts => [shapes.Of<T>()];
 
     // It does not exist while its items are read, so none of them may refer to it.
-    public override Audit? Audit => shapes.IsFormat4 && IsRecursive ? Audits.Matrix : null;
+    public override Audit? Audit => shapes.IsVerifying && IsRecursive ? Audits.Matrix : null;
 
     public override bool HasIdentity => true;
 

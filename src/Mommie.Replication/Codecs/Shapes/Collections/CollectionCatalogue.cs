@@ -204,7 +204,7 @@ internal sealed class CollectionCatalogue(ShapeSet shapes)
         return new(new(shapes, isUnordered: false))
         {
             Fill = (collection, items) =>
-                AddAll(shapes.IsFormat4 ? (IList<T>)inner.GetValue(collection)! : collection, items),
+                AddAll(shapes.IsVerifying ? (IList<T>)inner.GetValue(collection)! : collection, items),
             OwnAudit = Audits.Presenting(typeof(TCollection)),
         };
     }

@@ -62,7 +62,7 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
         (
             audit ??= new(
                 () =>
-                    !items.Shapes.IsFormat4
+                    !items.Shapes.IsVerifying
                         ? null
                         : OwnAudit
                             ?? (
@@ -280,7 +280,7 @@ internal sealed class WrapperShape<TWrapper, TInner>(
     // Not the inner variable's shape, through which every list interface would be recursive.
     public override IEnumerable<Shape> Parts => [contents];
 
-    public override bool NeedsVisit => shapes.IsFormat4;
+    public override bool NeedsVisit => shapes.IsVerifying;
 
     private Shape<TInner> Inner => field ??= shapes.Of<TInner>();
 
@@ -293,7 +293,7 @@ internal sealed class WrapperShape<TWrapper, TInner>(
         // The framework's empty instance wraps a static collection, whose identity a copy would not have.
         Inner.Write(
             writer,
-            shapes.IsFormat4 && writer.Usage != Usage.Key && ReferenceEquals(value, Empty)
+            shapes.IsVerifying && writer.Usage != Usage.Key && ReferenceEquals(value, Empty)
                 ? default!
                 : (TInner)inner.GetValue(value)!
         );
@@ -310,7 +310,7 @@ internal sealed class WrapperShape<TWrapper, TInner>(
 
         reader.Enter();
         var read = Inner.Read(ref json, reader);
-        var value = read is null && shapes.IsFormat4 ? (TWrapper)Empty! : wrap(read);
+        var value = read is null && shapes.IsVerifying ? (TWrapper)Empty! : wrap(read);
         ValueReader.ReadEndOfObject(ref json);
         reader.Leave();
         return value;

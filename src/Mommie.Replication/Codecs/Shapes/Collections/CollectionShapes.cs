@@ -122,7 +122,7 @@ internal sealed class CollectionShapes(ShapeSet shapes)
         : type.IsArray ? ShapeSet.Create(typeof(MatrixShape<,>), [type, type.GetElementType()!], shapes)
         : Catalogue.GetValueOrDefault(DefinitionOf(type)) is { } method
             ? (Shape?)method.MakeGenericMethod(type.GenericTypeArguments).Invoke(new CollectionCatalogue(shapes), null)
-        : shapes.IsFormat4 ? FSharpCollections.Find(shapes, type)
+        : shapes.IsVerifying ? FSharpCollections.Find(shapes, type)
         : null;
 
     private Variant? CreateView((Type Declared, Type Runtime) types)
@@ -139,7 +139,7 @@ internal sealed class CollectionShapes(ShapeSet shapes)
         var items = Activator.CreateInstance(typeof(ItemList<>).MakeGenericType(item), [shapes, isHashed]);
         return new(types.Runtime, null, ShapeSet.Create(typeof(CollectionShape<,>), [types.Declared, item], items))
         {
-            Audit = shapes.IsFormat4 ? Audits.ListView : null,
+            Audit = shapes.IsVerifying ? Audits.ListView : null,
         };
     }
 }

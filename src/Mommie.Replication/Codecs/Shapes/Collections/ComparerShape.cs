@@ -33,7 +33,7 @@ internal sealed class ComparerShape<T, TItem>(ShapeSet shapes) : Shape<T?>
         }
         else
         {
-            writer.Verify(value, shapes.IsFormat4 ? Audits.Comparer : null);
+            writer.Verify(value, shapes.IsVerifying ? Audits.Comparer : null);
             custom.Write(writer, value);
         }
     }

@@ -18,7 +18,7 @@ internal class ItemList<T>(ShapeSet shapes, bool isUnordered)
     public bool IsTotal => isTotal ??= Parts.All(part => part.IsTotal);
 
     /// <summary>Whether the items can have no cycle, so that all of their bytes may order them.</summary>
-    protected bool IsWhole => isWhole ??= shapes.IsFormat4 && Parts.All(part => part.IsImmutable);
+    protected bool IsWhole => isWhole ??= shapes.IsVerifying && Parts.All(part => part.IsImmutable);
 
     private Shape<T> Item => field ??= shapes.Of<T>();
 
@@ -120,7 +120,7 @@ internal sealed class EntryList<TKey, TValue>(ShapeSet shapes, bool isUnordered)
     // Keys that are compared by their contents have different encodings.
     private bool IsOrderedByKeys =>
         isOrderedByKeys ??=
-            Names is not null || (Shapes.IsFormat4 && !Key.Reaches(part => part.IsMutable || !part.ComparesParts));
+            Names is not null || (Shapes.IsVerifying && !Key.Reaches(part => part.IsMutable || !part.ComparesParts));
 
     public override int HashOf(KeyValuePair<TKey, TValue> item) => item.Key?.GetHashCode() ?? 0;
 
@@ -200,7 +200,7 @@ internal sealed class EntryList<TKey, TValue>(ShapeSet shapes, bool isUnordered)
         }
         else if (IsOrderedByKeys)
         {
-            writer.Sort(items, (keys, entry) => Key.Write(keys, entry.Key), _ => null, Shapes.IsFormat4);
+            writer.Sort(items, (keys, entry) => Key.Write(keys, entry.Key), _ => null, Shapes.IsVerifying);
         }
         else
         {

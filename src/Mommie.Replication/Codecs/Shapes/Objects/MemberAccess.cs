@@ -47,7 +47,7 @@ internal abstract class MemberAccess<TOwner>(ShapeSet shapes, StoredMember membe
         private readonly FieldOf? field = member.Field is null ? null : Compile(member.Field);
         private readonly bool isOptional = member.IsOptional;
         private readonly bool mayBeOmitted =
-            shapes.IsFormat4 && ApplicationTypes.Mentioned(member.Type).Any(IsBehaviour);
+            shapes.IsVerifying && ApplicationTypes.Mentioned(member.Type).Any(IsBehaviour);
         private Shape<TValue>? typed;
 
         private delegate ref TValue FieldOf(ref TOwner owner);
@@ -78,7 +78,7 @@ internal abstract class MemberAccess<TOwner>(ShapeSet shapes, StoredMember membe
 
         // A default ImmutableArray cannot be enumerated.
         private static bool IsDefault(ValueWriter writer, TValue value) =>
-            writer.Coding.Shapes.IsFormat4
+            writer.Coding.Shapes.IsVerifying
             && (
                 !EqualityComparer<TValue>.Default.Equals(value, default)
                 || TypeNames.DefinitionOf(typeof(TValue)) == typeof(ImmutableArray<>)

@@ -29,10 +29,10 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
     public override IEnumerable<(Shape Shape, string? Member)> DeclaredParts =>
         Layout.Members.Select(member => (member.Shape, ApplicationTypes.IsFramework(typeof(T)) ? null : member.Path));
 
-    public override Audit? Audit => (audit ??= new(shapes.IsFormat4 ? Layout.ChooseAudit() : null)).Value;
+    public override Audit? Audit => (audit ??= new(shapes.IsVerifying ? Layout.ChooseAudit() : null)).Value;
 
     public override bool HasIdentity =>
-        hasIdentity ??= shapes.IsFormat4 ? !typeof(T).IsValueType && !IsValue : Layout.HasIdentity;
+        hasIdentity ??= shapes.IsVerifying ? !typeof(T).IsValueType && !IsValue : Layout.HasIdentity;
 
     // A struct changes only as a part of its holder.
     public override bool IsMutable =>
@@ -124,7 +124,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
             return Statics.Read(ref json);
         }
 
-        var like = shapes.IsFormat4 && ValueReader.TryEnterProperty(ref json, "$like"u8) ? json.GetString() : null;
+        var like = shapes.IsVerifying && ValueReader.TryEnterProperty(ref json, "$like"u8) ? json.GetString() : null;
         var value = ReadFields(ref json, reader);
         return like is not null && Statics.TryFind(like, ref value) ? value : Accepted(value, reader);
     }
@@ -164,7 +164,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         isMissing ??= next == members.Length ? null : MissingFrom(next);
 
         // An omitted default needs no constructor, which might change the objects that it is given.
-        if (shapes.IsFormat4 && isMissing is not null && !Layout.HasIgnored && Layout.LacksOnlyDefaults(isMissing))
+        if (shapes.IsVerifying && isMissing is not null && !Layout.HasIgnored && Layout.LacksOnlyDefaults(isMissing))
         {
             isMissing = null;
         }
@@ -196,7 +196,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         {
             ValueReader.EnterProperty(ref json, "$base"u8);
             collection.ReadInto(ref json, reader, instance);
-            if (shapes.IsFormat4 && Layout.HasIgnored)
+            if (shapes.IsVerifying && Layout.HasIgnored)
             {
                 ObjectLayout<T>.CopyCaches(instance);
             }
@@ -251,7 +251,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         // A build that lacks the static instance still has its contents.
         if (
             !Layout.Ignored.Contains(name)
-            && !(shapes.IsFormat4 && name == "$like")
+            && !(shapes.IsVerifying && name == "$like")
             && (reader.IsStrict || Layout.Settable.Contains(name) || name == "$static")
         )
         {

@@ -78,7 +78,7 @@ internal sealed class Variants
 
     // One shape writes all its subclasses.
     private bool IsIndivisible =>
-        TypeTraits.IsForeign(declared) || (shapes.IsFormat4 && declared.IsAssignableTo(typeof(JsonNode)));
+        TypeTraits.IsForeign(declared) || (shapes.IsVerifying && declared.IsAssignableTo(typeof(JsonNode)));
 
     private Table Known => table ??= Scan();
 
@@ -131,7 +131,7 @@ internal sealed class Variants
 
         // Only a state is changed further, so only there does it matter that the copy is immutable too.
         if (
-            shapes.IsFormat4
+            shapes.IsVerifying
             && CollectionShapes.IsFixedList(type)
             && Known.ByName.GetValueOrDefault(FixedListName) is { } fixedList
         )
@@ -141,7 +141,7 @@ internal sealed class Variants
 
         if (Find(type) is { } found)
         {
-            return shapes.IsFormat4 && IsHiddenView(type, found)
+            return shapes.IsVerifying && IsHiddenView(type, found)
                 ? Frozen(found, writer)
                 : last = byRuntimeType[type] = found with { Type = type };
         }
@@ -179,7 +179,7 @@ internal sealed class Variants
         {
             IsInput = type == untagged || InputTypes.Allow(shapes, declared, type),
             Audit =
-                shapes.IsFormat4
+                shapes.IsVerifying
                 && type.IsValueType
                 && ApplicationTypes.IsOwned(type)
                 && !type.IsEnum
@@ -238,14 +238,14 @@ internal sealed class Variants
         // A list of derived types is the application's allowlist for input. Format 2 applies it to every value.
         foreach (
             var type in subtypes.Where(type =>
-                (listed.Length == 0 || shapes.IsFormat4) && !type.ContainsGenericParameters
+                (listed.Length == 0 || shapes.IsVerifying) && !type.ContainsGenericParameters
             )
         )
         {
             Add(type, NameOf(type));
         }
 
-        if (shapes.IsFormat4 && shapes.Collections.FixedListOf(declared) is { } fixedList)
+        if (shapes.IsVerifying && shapes.Collections.FixedListOf(declared) is { } fixedList)
         {
             byType[fixedList.Type] = new(fixedList.Type, FixedListName, fixedList) { IsInput = false };
         }
@@ -259,19 +259,19 @@ internal sealed class Variants
         var isOpenEnded =
             ApplicationTypes.IsFramework(declared)
             && (declared.IsInterface || declared == typeof(object))
-            && (shapes.IsFormat4 || !CollectionShapes.IsList(declared));
+            && (shapes.IsVerifying || !CollectionShapes.IsList(declared));
         return new(
             byType,
             named.Where(group => group.Count() == 1).ToDictionary(group => group.Key, group => group.First()),
             isOpenEnded || !subtypes.TrueForAll(byType.ContainsKey),
-            shapes.IsFormat4 ? subtypes.FindAll(type => type.ContainsGenericParameters) : [],
+            shapes.IsVerifying ? subtypes.FindAll(type => type.ContainsGenericParameters) : [],
             ApplicationTypes.Generation
         );
 
         void Add(Type type, object? discriminator) => byType.TryAdd(type, VariantOf(type, discriminator));
     }
 
-    private string NameOf(Type type) => shapes.IsFormat4 ? TypeNames.Stored(type) : TypeNames.StoredInFormat2(type);
+    private string NameOf(Type type) => shapes.IsVerifying ? TypeNames.Stored(type) : TypeNames.StoredInFormat2(type);
 
     private IEnumerable<Type> Subtypes() =>
         declared == typeof(object) ? Scalars.Types.Concat(ObjectContainers)

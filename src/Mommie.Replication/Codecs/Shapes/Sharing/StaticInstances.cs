@@ -16,7 +16,7 @@ internal sealed class StaticInstances<T>
     {
         this.shapes = shapes;
         format2Fields = layout.Singletons;
-        if (shapes.IsFormat4 && shape.HasIdentity && !shape.IsMutable)
+        if (shapes.IsVerifying && shape.HasIdentity && !shape.IsMutable)
         {
             (isConstant, isEnumeration) = (((IMemberwiseShape)shape).IsConstant, IsEnumeration(layout));
             held =
@@ -33,7 +33,7 @@ internal sealed class StaticInstances<T>
     public bool TryWrite(ValueWriter writer, object value)
     {
         // Keys keep the rule of format 2: an upgrade re-encodes their copies, which lookups by a static instance must still find.
-        var isFormat2 = !shapes.IsFormat4 || writer.Usage == Usage.Key;
+        var isFormat2 = !shapes.IsVerifying || writer.Usage == Usage.Key;
         var name = isFormat2
             ? Array.Find(format2Fields, field => ReferenceEquals(field.GetValue(null), value))?.Name
             : null;
