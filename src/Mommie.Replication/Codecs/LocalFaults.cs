@@ -20,11 +20,15 @@ internal static class LocalFaults
         };
 
     /// <summary>An array or string beyond the runtime's size limits fails on any heap.</summary>
+    /// <remarks>
+    /// A wrong "not full" would turn this replica's lack of memory into an answer that the others do not give. So it counts the
+    /// survivors of a full collection: <see cref="GC.GetTotalMemory"/> under-reports while objects are pinned.
+    /// </remarks>
     public static bool IsHeapFull()
     {
-        var limit = FullHeap * GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
-        return GC.GetTotalMemory(forceFullCollection: false) > limit
-            && GC.GetTotalMemory(forceFullCollection: true) > limit;
+        GC.Collect();
+        var heap = GC.GetGCMemoryInfo(GCKind.FullBlocking);
+        return heap.PromotedBytes > FullHeap * heap.TotalAvailableMemoryBytes;
     }
 
     private static bool IsAssembly(string? name) =>
