@@ -2,6 +2,7 @@ using System.CommandLine;
 using Mommie.Api;
 using Mommie.Cli.Options;
 using Mommie.Cli.Rendering;
+using Mommie.Cluster;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Protocols;
@@ -14,6 +15,9 @@ namespace Mommie.Cli.Commands;
 /// <summary><c>mommie keys PROGRAM --deployment FILE -o DIR</c>: what each principal of a deployment starts with.</summary>
 internal static class KeysCommand
 {
+    // As many as ServiceKeys.Create makes, so that the operator is c5 either way.
+    private const int UsualClients = 5;
+
     /// <summary>The command.</summary>
     internal static Command Build(Session session)
     {
@@ -98,7 +102,7 @@ internal static class KeysCommand
                 ? directory
                 : Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory)))
         );
-        var prepared = request.Prepare(session);
+        var prepared = isHosted ? PrepareHosted(session, request) : request.Prepare(session);
         List<Diagnostic> warnings = [.. restore?.Warnings() ?? []];
         if (prepared.Plan is { } plan)
         {
@@ -119,6 +123,23 @@ internal static class KeysCommand
         return prepared.Code;
     }
 
+    // Each host needs a client, and only a plan shows how many replicas the deployment has.
+    private static Prepared PrepareHosted(Session session, KeysRequest request)
+    {
+        var smallest = request.Prepare(session);
+        return
+            smallest.Plan is { } plan
+            && ServiceProtocol.Runs(plan)
+            && !request.Options.Plan.Members.ContainsKey("C")
+            && ServiceProtocol.Clients(plan).Count < ServiceProtocol.Replicas(plan).Count
+            && request.WithDefaultSizes(new() { ["C"] = DefaultClients(plan) }).Prepare(session)
+                is { Code: not ExitCode.Input } enough
+            ? enough
+            : smallest;
+    }
+
+    private static int DefaultClients(Plan plan) => Math.Max(ServiceProtocol.Replicas(plan).Count, UsualClients);
+
     private static Diagnostic[] HostingWarnings(Plan plan, string directory, bool isHosted)
     {
         if (!ServiceProtocol.Runs(plan))
@@ -129,8 +150,8 @@ internal static class KeysCommand
         var (message, fix) =
             Dealer.HasTooFewClients(plan)
                 ? (
-                    $"with {Words.Count(clients, "client")} for {replicas} replicas, a service on Mommie.Replication has no sessions, and cannot be reconfigured",
-                    $"For such a service, pass --hosted --members C={replicas + 2}."
+                    $"with {Words.Count(clients, "client")} for {replicas} replicas, a service on Mommie.Replication starts in service format 2, which can lose data, has no sessions, and cannot be reconfigured",
+                    $"For such a service, pass --hosted --members C={DefaultClients(plan)}."
                 )
             : isHosted || plan.ServiceFormat is null ? default
             : (

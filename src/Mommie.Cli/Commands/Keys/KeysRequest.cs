@@ -25,6 +25,20 @@ internal sealed record KeysRequest(
         return Preparation.Prepare(Program, Deployment, Options, progress, session.Terminal.Interrupted);
     }
 
+    /// <summary>The same request with default sizes for role sets. Those on the command line take precedence.</summary>
+    internal KeysRequest WithDefaultSizes(Dictionary<string, int> sizes)
+    {
+        var asked = Options.Plan;
+        var sized = new PlanOptions
+        {
+            Members = asked.Members.UnionBy(sizes, size => size.Key).ToDictionary(),
+            Timeouts = asked.Timeouts,
+            AllowUnproved = asked.AllowUnproved,
+            Solver = asked.Solver,
+        };
+        return this with { Options = Options with { Plan = sized } };
+    }
+
     /// <summary>Applies <see cref="Limits"/> to those of a plan; null if none is left.</summary>
     internal Dictionary<string, long>? LimitsOver(IReadOnlyDictionary<string, long>? current)
     {

@@ -84,18 +84,8 @@ internal static class KeysUpdate
     {
         if (Planner.ProgramHash(request.Program) is { } hash && hash != current.ProgramHash)
             throw Refused(request.Program, [$"the program is not the {current.Program} that the keys were made for"]);
-        var asked = request.Options.Plan;
-        var members = current.Roles.ToDictionary(role => role.Set, role => role.Members.Count);
-        foreach (var (set, count) in asked.Members)
-            members[set] = count;
-        var sized = new PlanOptions
-        {
-            Members = members,
-            Timeouts = asked.Timeouts,
-            AllowUnproved = asked.AllowUnproved,
-            Solver = asked.Solver,
-        };
-        var prepared = (request with { Options = request.Options with { Plan = sized } }).Prepare(session);
+        var sizes = current.Roles.ToDictionary(role => role.Set, role => role.Members.Count);
+        var prepared = request.WithDefaultSizes(sizes).Prepare(session);
         return prepared.Code == ExitCode.Input ? request.Prepare(session) : prepared;
     }
 
