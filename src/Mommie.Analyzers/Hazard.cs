@@ -48,14 +48,14 @@ internal sealed class Hazard(string does, string fix)
     public string Fix => fix;
 
     /// <summary>Null if the operation is deterministic, as far as its own symbol shows.</summary>
-    public static Hazard? Of(IOperation operation)
-    {
-        if (IsHashed(operation.Type) && operation is not IConversionOperation && IsEnumeratedInOrder(operation))
-        {
-            return new($"enumerates '{operation.Syntax}' in hash order", "sort it first, or use a sorted collection");
-        }
+    public static Hazard? Of(IOperation operation) =>
+        IsHashed(operation.Type) && operation is not IConversionOperation && IsEnumeratedInOrder(operation)
+            ? new($"enumerates '{operation.Syntax}' in hash order", "sort it first, or use a sorted collection")
+            : OfInput(operation);
 
-        return operation switch
+    /// <summary>Null unless the operation reads a clock or a random number, or does I/O.</summary>
+    public static Hazard? OfInput(IOperation operation) =>
+        operation switch
         {
             IObjectCreationOperation { Type.Name: "Random", Arguments.IsEmpty: true } => new(
                 "creates an unseeded Random",
@@ -66,7 +66,6 @@ internal sealed class Hazard(string does, string fix)
             IMemberReferenceOperation reference => Of(reference.Member),
             _ => null,
         };
-    }
 
     private static Hazard? Of(ISymbol member)
     {

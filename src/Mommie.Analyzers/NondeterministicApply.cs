@@ -46,7 +46,9 @@ public sealed class NondeterministicApply : DiagnosticAnalyzer
         context.RegisterOperationBlockAction(block =>
         {
             foreach (
-                var step in Callers(block.OwningSymbol).SelectMany(caller => StepsOf(caller, block.OperationBlocks))
+                var step in Calls
+                    .Callers(block.OwningSymbol)
+                    .SelectMany(caller => StepsOf(caller, block.OperationBlocks))
             )
             {
                 steps.Add(step);
@@ -61,30 +63,12 @@ public sealed class NondeterministicApply : DiagnosticAnalyzer
         );
     }
 
-    // An initialiser runs in each constructor. A static one runs at no particular command.
-    private static IEnumerable<ISymbol> Callers(ISymbol owner) =>
-        owner is IMethodSymbol ? new[] { owner }
-        : owner is IFieldSymbol or IPropertySymbol && !owner.IsStatic ? owner.ContainingType.InstanceConstructors
-        : Enumerable.Empty<ISymbol>();
-
     private static IEnumerable<Step> StepsOf(ISymbol caller, ImmutableArray<IOperation> blocks) =>
         from operation in blocks.SelectMany(block => block.DescendantsAndSelf())
-        let callee = CalleeOf(operation)
+        let callee = Calls.CalleeOf(operation)
         let hazard = Hazard.Of(operation)
         where callee is not null || hazard is not null
         select new Step(caller, callee?.OriginalDefinition, hazard, operation.Syntax.GetLocation());
-
-    private static IMethodSymbol? CalleeOf(IOperation operation) =>
-        operation switch
-        {
-            IInvocationOperation call => call.TargetMethod,
-            IObjectCreationOperation creation => creation.Constructor,
-            IMethodReferenceOperation reference => reference.Method,
-            IPropertyReferenceOperation use => use.Parent is IAssignmentOperation assignment && assignment.Target == use
-                ? use.Property.SetMethod
-                : use.Property.GetMethod,
-            _ => null,
-        };
 
     private static void Report(CompilationAnalysisContext context, ILookup<ISymbol, Step> steps, ISymbol apply)
     {

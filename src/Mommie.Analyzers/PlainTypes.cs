@@ -61,11 +61,10 @@ internal static class PlainTypes
         Bases(type)
             .TakeWhile(owner => !IsFramework(owner))
             .SelectMany(owner => owner.GetMembers().OfType<IFieldSymbol>())
-            .Where(field =>
-                !field.IsStatic
-                && AttributeOf(field.AssociatedSymbol ?? field, "JsonIgnoreAttribute")
-                    is not { NamedArguments.IsEmpty: true }
-            );
+            .Where(field => !field.IsStatic && !IsIgnored(field.AssociatedSymbol ?? field));
+
+    public static bool IsIgnored(ISymbol member) =>
+        AttributeOf(member, "JsonIgnoreAttribute") is { NamedArguments.IsEmpty: true };
 
     private static (string Reason, string Fix)? FrameworkObjection(INamedTypeSymbol type, bool isState) =>
         Keyed.Contains(type.Name)
@@ -81,7 +80,10 @@ internal static class PlainTypes
         || (!isState && PlainOutsideStates.Contains(type.Name))
         || (type.IsValueType && HasOnlyPublicFields(type))
             ? null
-        : ($"holds a value of type {type.Name}", "use a type that docs/replication.md lists as plain");
+        : (
+            $"holds a value of type {type.Name}",
+            "use a type that docs/replication.md lists as plain, or add a [JsonConverter], with [Versioned(ConverterAddedIn = N)] in a running service"
+        );
 
     // A reference assembly replaces the private fields of a struct with a dummy one.
     private static bool HasOnlyPublicFields(INamedTypeSymbol type) =>
@@ -101,7 +103,7 @@ internal static class PlainTypes
             )
         );
 
-    private static IEnumerable<INamedTypeSymbol> Bases(ITypeSymbol type)
+    public static IEnumerable<INamedTypeSymbol> Bases(ITypeSymbol type)
     {
         for (var current = type as INamedTypeSymbol; current is not null; current = current.BaseType)
         {
