@@ -96,6 +96,15 @@ let entries: CatalogueEntry list =
             "<MommieVerifiedValues>none</MommieVerifiedValues>"
             "replication.md, Types"
         entry
+            "MOM5110"
+            "constant may differ between processes"
+            "This static object is stored and sent by name, but its initialiser reads the environment, a clock or a \
+             random number. A replica would see its own object in place of the caller's. Mark it \
+             `[StoredByName(false)]` to send its contents, or `[StoredByName]` if they are the same everywhere. \
+             MommieNondeterminism sets the severity."
+            "public static readonly Owner Self = new(Environment.MachineName);"
+            "replication.md, Types"
+        entry
             "MOM5201"
             "tla2tools.jar not found"
             "The tool tries --tla2tools, MOMMIE_TLA2TOOLS and ~/.mommie/tla2tools.jar. Get TLC 2.19 (release 1.7.4) \

@@ -57,9 +57,11 @@ let entries: CatalogueEntry list =
             "commands.md, run"
         entry
             "MOM6008"
-            "unanswered call"
-            "An expected OUTPUT never arrived. If nothing was in flight, the request is lost. If nodes were still \
-             busy at the timeout, the result is undecided."
+            "call or service operation did not complete"
+            "From `reconfigure`, `upgrade` or `backup`: a host refused or did not answer, or the handover was \
+             abandoned. Fix the cause in the message, check `status --service`, and repeat the command. From `run` \
+             or `optimize`: an expected OUTPUT never arrived. If nothing was in flight, the request is lost. If \
+             nodes were still busy, the result is undecided."
             "mommie run PrimaryBackup.mommie --deployment lan.deploy --kill r1@1s"
             "commands.md, run"
         entry
@@ -159,9 +161,18 @@ let entries: CatalogueEntry list =
         entry
             "MOM6043"
             "keys do not suit a hosted service"
-            "A service on Mommie.Replication needs a client for each replica, or it has no sessions and cannot be \
-             reconfigured. Without `--hosted`, the clients' directories also keep keys with which a caller can act as \
-             a host. Neither matters for `mommie node`."
+            "A service on Mommie.Replication needs a client for each replica. With fewer, it starts in service \
+             format 2, which can lose data and cannot be reconfigured. Without `--hosted`, the clients' directories \
+             also keep keys with which a caller can act as a host. Neither matters for `mommie node`."
             "mommie keys RaftService2.mommie --deployment raft2.deploy --members C=5 -o keys"
             "replication.md, Keys and hosting"
+        entry
+            "MOM6044"
+            "upgrade would break commands or state"
+            "The replicas inspected their command type and state, and found something that the new service format or \
+             application version would refuse or change. The service is unchanged. Apply each fix in the message, \
+             install that build on every replica, and repeat the command. `--force` accepts the consequences, and \
+             cannot be undone."
+            "mommie upgrade --keys keys --service-format 5"
+            "upgrading.md, What upgrade checks"
     ]

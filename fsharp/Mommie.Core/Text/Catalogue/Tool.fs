@@ -11,7 +11,8 @@ let entries: CatalogueEntry list =
             "MOM8001"
             "invalid command line"
             "A command, option or argument is unknown, missing or out of range. See `mommie --help` or `mommie \
-             COMMAND --help`."
+             COMMAND --help`. A command for a service also reports this if the service cannot take the step, such as \
+             an upgrade to a version that a replica lacks."
             "mommie verify --max-states many Program.mommie"
             ""
         entry
